@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,11 +73,13 @@ final class AllDocuments {
     private QuorumAnswer<Set<String>> readWhole() {
         return switch (etcd.range(EstateKey.ROOT, PATIENCE)) {
             case Answered<List<KeyValue>>(List<KeyValue> pairs, Revision revision) -> {
+                Set<String> changed = new HashSet<>(known.keySet()); // of some, nothing may be left
                 known.clear();
                 inAll = 0;
                 wholeAt = clock.nanoTime();
                 at = Optional.of(revision);
-                yield new Answered<>(take(pairs), revision);
+                changed.addAll(take(pairs));
+                yield new Answered<>(changed, revision);
             }
             case Unavailable<List<KeyValue>>(String reason, boolean ambiguous) -> new Unavailable<>(reason, ambiguous);
         };

@@ -69,4 +69,11 @@ class AllDocumentsTest {
 
         assertEquals(Set.of(ORDERS.prefix(), USERS.prefix()), changed());
     }
+
+    @Test
+    void an_estate_of_which_nothing_is_left_is_told_too() {
+        quorum.pairs.clear();
+
+        assertEquals(Set.of(ORDERS.prefix(), USERS.prefix()), changed());
+    }
 }
