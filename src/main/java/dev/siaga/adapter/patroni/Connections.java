@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The rest clients of the members: those that are reached in the same way share one. */
 final class Connections {
-    private record Way(PatroniAccess access, Duration readTimeout) {}
+    private record Way(Optional<Tls> tls, Duration readTimeout) {}
 
     private final Duration connectTimeout;
     private final KeptClients<Way, PatroniApi> clients = new KeptClients<>();
@@ -26,13 +26,13 @@ final class Connections {
 
     PatroniApi to(PatroniMember member, Duration readTimeout) {
         member.name().ifPresent(name -> names.put(member.address().getHost(), name));
-        return clients.by(new Way(member.access(), readTimeout), way -> build(member.address(), way));
+        return clients.by(new Way(member.access().tls(), readTimeout), way -> build(member.address(), way));
     }
 
     private PatroniApi build(URI address, Way way) {
         QuarkusRestClientBuilder builder = RestClients.to(address, connectTimeout, way.readTimeout());
-        way.access().credentials().map(Authorization::new).ifPresent(builder::register);
-        way.access().tls().map(this::pemOf).ifPresent(builder::tlsConfiguration);
+
+        way.tls().map(this::pemOf).ifPresent(builder::tlsConfiguration);
         return builder.build(PatroniApi.class);
     }
 

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkus.rest.client.reactive.Url;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
@@ -22,9 +24,11 @@ interface PatroniApi {
 
     @PATCH
     @Path("/config")
-    Response patchConfig(@Url String member, JsonNode patch);
+    Response patchConfig(
+            @Url String member, @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization, JsonNode patch);
 
     @POST
     @Path("/failover")
-    Response failover(@Url String member, JsonNode request);
+    Response failover(
+            @Url String member, @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization, JsonNode request);
 }

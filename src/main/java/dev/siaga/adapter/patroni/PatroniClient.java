@@ -11,11 +11,14 @@ import dev.siaga.adapter.wire.BoundedExchange;
 import dev.siaga.adapter.wire.HttpOutcome;
 import dev.siaga.adapter.wire.MalformedAnswer;
 import jakarta.inject.Singleton;
-import jakarta.ws.rs.ProcessingException;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Date;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +53,7 @@ public class PatroniClient {
      * for seconds while PostgreSQL stops or starts, just when a planned move is waiting.
      */
     public PatroniAnswer<MemberStatus> status(PatroniMember member) {
-        var date = new AtomicReference<Date>();
+        var date = new AtomicReference<String>();
         PatroniAnswer<MemberStatus> answer =
                 switch (ask(member, api -> dated(api.get(address(member), "health"), date))) {
                     // With some states Patroni answers 503 and says all the same what it is.
@@ -58,16 +61,20 @@ public class PatroniClient {
                     when status == UNAVAILABLE && isObject(body) -> parsed(body, Parsing::status);
                     case HttpOutcome outcome -> answer(outcome, Parsing::status);
                 };
-        return answer.map(status -> status.at(Optional.ofNullable(date.get()).map(Date::toInstant)));
+        return answer.map(status -> status.at(Optional.ofNullable(date.get()).flatMap(PatroniClient::instant)));
     }
 
-    private static Response dated(Response response, AtomicReference<Date> date) {
-        try {
-            date.set(response.getDate());
-        } catch (ProcessingException _) {
-            date.set(null);
-        }
+    private static Response dated(Response response, AtomicReference<String> date) {
+        date.set(response.getHeaderString(HttpHeaders.DATE));
         return response;
+    }
+
+    private static Optional<Instant> instant(String date) {
+        try {
+            return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
     }
 
     /** Whether the member is the primary and holds the leader lock; the first place where a promotion shows. */
@@ -88,7 +95,9 @@ public class PatroniClient {
 
     /** Changes the cluster's configuration; answers with all of it as it is then. Safe to repeat. */
     public PatroniAnswer<PatroniConfig> patch(PatroniMember member, ConfigPatch patch) {
-        return answer(ask(member, api -> api.patchConfig(address(member), patch.document())), Parsing::config);
+        return answer(
+                ask(member, api -> api.patchConfig(address(member), authorization(member), patch.document())),
+                Parsing::config);
     }
 
     /**
@@ -99,12 +108,16 @@ public class PatroniClient {
      */
     public PatroniAnswer<Optional<Upkeep>> tryChange(PatroniMember member, Set<String> slots) {
         ObjectNode nothing = ConfigPatch.nothing().document();
-        return answer(ask(member, api -> api.patchConfig(address(member), nothing)), body -> Upkeep.of(body, slots));
+        return answer(
+                ask(member, api -> api.patchConfig(address(member), authorization(member), nothing)),
+                body -> Upkeep.of(body, slots));
     }
 
     /** Changes what {@link #tryChange} found. Safe to repeat. */
     public PatroniAnswer<PatroniConfig> putRight(PatroniMember member, Upkeep change) {
-        return answer(ask(member, api -> api.patchConfig(address(member), change.document())), Parsing::config);
+        return answer(
+                ask(member, api -> api.patchConfig(address(member), authorization(member), change.document())),
+                Parsing::config);
     }
 
     /**
@@ -113,7 +126,7 @@ public class PatroniClient {
      */
     public PatroniAnswer<Boolean> lead(PatroniMember member, String name) {
         ObjectNode request = JsonNodeFactory.instance.objectNode().put("candidate", name);
-        return answer(ask(member, api -> api.failover(address(member), request)), _ -> true);
+        return answer(ask(member, api -> api.failover(address(member), authorization(member), request)), _ -> true);
     }
 
     private HttpOutcome ask(PatroniMember member, Function<PatroniApi, Response> call) {
@@ -155,5 +168,14 @@ public class PatroniClient {
 
     private static String address(PatroniMember member) {
         return member.address().toString();
+    }
+
+    /** Only changes need the password, so no other request carries it. Null sends no header. */
+    private static String authorization(PatroniMember member) {
+        return member.access()
+                .credentials()
+                .map(known -> (known.user() + ":" + known.password()).getBytes(StandardCharsets.UTF_8))
+                .map(pair -> "Basic " + Base64.getEncoder().encodeToString(pair))
+                .orElse(null);
     }
 }
