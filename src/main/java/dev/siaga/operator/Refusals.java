@@ -106,7 +106,8 @@ public class Refusals {
     private void remember(Whose whose, Refusal refusal, Throwable fault) {
         long now = nanoTime.getAsLong();
         Known before = known.get(new Step(whose, refusal.what()));
-        known.put(new Step(whose, refusal.what()), new Known(refusal, before == null ? now : before.since(), now));
+        Known next = new Known(refusal, before == null ? now : before.since(), now);
+        known.put(new Step(whose, refusal.what()), next);
         if (before == null || !before.refusal().equals(refusal)) {
             LOG.warnf(
                     fault,
@@ -116,7 +117,10 @@ public class Refusals {
                     whose.name(),
                     refusal.text());
         }
-        measure();
+        // The rows of all resources are made anew, and an API server that is away refuses hundreds each second.
+        if (next.worthTelling() != (before != null && before.worthTelling())) {
+            measure();
+        }
     }
 
     /** The step was taken, or isn't wanted any more. */
@@ -144,8 +148,9 @@ public class Refusals {
         if (known.values().removeIf(refused -> now - refused.last() > WANTED.toNanos())) {
             measure();
         }
-        return told().entrySet().stream()
-                .filter(entry -> entry.getKey().whose().equals(whose))
+        return known.entrySet().stream()
+                .filter(entry ->
+                        entry.getKey().whose().equals(whose) && entry.getValue().worthTelling())
                 .map(entry -> entry.getValue().refusal())
                 .sorted(Comparator.comparing(Refusal::what))
                 .toList();
@@ -157,7 +162,7 @@ public class Refusals {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private void measure() {
+    private synchronized void measure() {
         gauge.register(
                 told().keySet().stream()
                         .collect(Collectors.groupingBy(Step::whose, Collectors.counting()))

@@ -44,8 +44,18 @@ class RoomReports {
     }
 
     void measure(EstateKey estate, String city, Map<String, Integer> held) {
-        floors.keySet().removeIf(series -> series.estate().equals(estate) && !held.containsKey(series.service()));
-        held.forEach((service, floor) -> floors.put(new Series(estate, city, service), floor));
+        boolean news = floors.keySet()
+                .removeIf(series -> series.estate().equals(estate) && !held.containsKey(series.service()));
+        for (Map.Entry<String, Integer> floor : held.entrySet()) {
+            news |= !floor.getValue().equals(floors.put(new Series(estate, city, floor.getKey()), floor.getValue()));
+        }
+        if (news) {
+            tell();
+        }
+    }
+
+    /** The rows of all estates are made anew. */
+    private synchronized void tell() {
         gauge.register(
                 floors.entrySet().stream()
                         .map(entry -> MultiGauge.Row.of(
