@@ -3,6 +3,7 @@ package dev.siaga.lab;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,7 @@ public final class SingleCity implements AutoCloseable {
     /** Has the quorum believe another authority from now on, and no longer the one before; its members start anew. */
     public void renewQuorumAuthority() {
         quorum.issue(new CertificateAuthority("siaga-lab-quorum-renewed"));
-        Stream.concat(Stream.of(processes), others.stream()).forEach(member -> {
+        quorumMembers().forEach(member -> {
             member.signal(Quorum.MEMBER, Signal.KILL);
             member.start(Quorum.MEMBER);
         });
@@ -122,6 +123,20 @@ public final class SingleCity implements AutoCloseable {
 
     public void thawApi() {
         processes.signal("kube-apiserver", Signal.CONT);
+    }
+
+    /** No member of the quorum answers for so long. */
+    public void freezeQuorum(Duration time) throws InterruptedException {
+        quorumMembers().forEach(member -> member.signal(Quorum.MEMBER, Signal.STOP));
+        try {
+            Thread.sleep(time);
+        } finally {
+            quorumMembers().forEach(member -> member.signal(Quorum.MEMBER, Signal.CONT));
+        }
+    }
+
+    private Stream<CityProcesses> quorumMembers() {
+        return Stream.concat(Stream.of(processes), others.stream());
     }
 
     public void startKubelet() {

@@ -1,10 +1,14 @@
 package dev.siaga.incident;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.siaga.lab.Niceness;
 import dev.siaga.lab.OperatorProgram;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.SingleCity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
@@ -29,11 +34,18 @@ public final class OperatorProcess implements AutoCloseable {
     /** A machine with other things to do takes most of a minute to start one. */
     private static final Duration SOON = Duration.ofSeconds(120);
 
+    private final int port;
     private final Path folder;
     private final Path kubeconfig;
     private Process process;
 
     public OperatorProcess(SingleCity city, Path folder) {
+        this(city, folder, 0);
+    }
+
+    /** One of several replicas, each with a number and a folder of its own. */
+    public OperatorProcess(SingleCity city, Path folder, int replica) {
+        this.port = PORT + replica;
         this.folder = folder;
         this.kubeconfig = folder.resolve("operator.kubeconfig");
         String config = """
@@ -67,7 +79,7 @@ public final class OperatorProcess implements AutoCloseable {
     /** With these options of its JVM, and settings as properties: how to reach a quorum. */
     public void start(List<String> options, List<String> settings) {
         List<String> properties = new ArrayList<>(List.of(
-                "-Dquarkus.http.port=" + PORT,
+                "-Dquarkus.http.port=" + port,
                 "-Dsiaga.city=jakarta",
                 "-Dsiaga.leader.lease=5S",
                 // The other cities are made up.
@@ -78,8 +90,15 @@ public final class OperatorProcess implements AutoCloseable {
         // The last word on a setting counts.
         properties.addAll(settings);
         try {
-            process = new ProcessBuilder(OperatorProgram.chosen().command(options, properties))
-                    .redirectErrorStream(true)
+            var starting = new ProcessBuilder(OperatorProgram.chosen().command(options, properties));
+            if (port != PORT) {
+                // Elsewhere it would start on another Node. Here it gets what the first one leaves of the processors.
+                starting.command(Stream.of(List.of("setsid"), Niceness.words(10), starting.command())
+                        .flatMap(List::stream)
+                        .toList());
+                starting.environment().put("HOSTNAME", "siaga-" + port); // its name in the election of a leader
+            }
+            process = starting.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             folder.resolve("operator.log").toFile()))
                     .start();
@@ -126,7 +145,7 @@ public final class OperatorProcess implements AutoCloseable {
     }
 
     /** As a kubelet ends it: it is asked to. */
-    void stop() {
+    public void stop() {
         process.destroy();
         Patience.until("its end after a SIGTERM", SOON, () -> !process.isAlive(), () -> ": " + log());
     }
@@ -134,6 +153,11 @@ public final class OperatorProcess implements AutoCloseable {
     /** At once and without a goodbye. */
     public void kill() {
         process.destroyForcibly().onExit().join();
+    }
+
+    /** Waits until a kubelet would call it ready. */
+    public void awaitReady() {
+        soon(() -> assertEquals(HttpURLConnection.HTTP_OK, status("GET", "/q/health/ready")));
     }
 
     /** What Prometheus would read. */
@@ -146,8 +170,8 @@ public final class OperatorProcess implements AutoCloseable {
         return ask(method, path).statusCode();
     }
 
-    private static HttpResponse<String> ask(String method, String path) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + PORT + path))
+    private HttpResponse<String> ask(String method, String path) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
         try (var http = HttpClient.newHttpClient()) {

@@ -88,6 +88,12 @@ final class PermitWatch implements AutoCloseable {
                 .count();
     }
 
+    /** How many estates had a permit, and have lost it. */
+    int lost() {
+        int ever = last.size();
+        return Math.max(0, ever - running());
+    }
+
     /** The highest epoch of any estate: more than 1 means that a primary was lost. */
     long highestEpoch() {
         return informer.getStore().list().stream()

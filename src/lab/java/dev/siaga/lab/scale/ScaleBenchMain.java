@@ -5,6 +5,7 @@ import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.estate.Verdict;
 import dev.siaga.lab.slo.Usage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * {@code make bench-scale}: so many estates on one operator, all with their primary here: how soon it holds primacy of all, how evenly it renews
- * their permits, and what that costs. Arguments: run folder, how many estates.
+ * their permits, what that costs, and whether they last through an election at the quorum and an upgrade.
+ * Arguments: run folder, how many estates.
  */
 public final class ScaleBenchMain {
     /** The defaults of a FailoverPolicy. */
@@ -33,6 +35,9 @@ public final class ScaleBenchMain {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final Duration SETTLE = Duration.ofSeconds(20);
     private static final Duration STEADY = Duration.ofMinutes(1);
+    /** The longest that the quorum needs to choose another leader. */
+    private static final Duration ELECTION = Duration.ofSeconds(4);
+
     private static final Duration TELL_EVERY = Duration.ofSeconds(10);
     /** What a JVM chooses by itself inside the 512 MiB of the operator's manifest, in MiB. */
     private static final int LEAST_HEAP = 128;
@@ -58,8 +63,18 @@ public final class ScaleBenchMain {
         try (var city = ScaleCity.start(run, size, progress);
                 var permits = new PermitWatch(city.admin())) {
             var bench = new ScaleBenchMain(city, permits, progress);
-            var verdicts = List.of(bench.begin(), bench.steady());
-            verdicts.forEach(verdict -> verdict.print("met"));
+            List<Verdict> verdicts = new ArrayList<>();
+            try {
+                verdicts.add(bench.begin());
+                verdicts.add(bench.steady());
+                verdicts.add(bench.election());
+                // A machine that is too small for one operator has no room for a second.
+                if (verdicts.getFirst().met()) {
+                    verdicts.add(bench.upgrade());
+                }
+            } finally {
+                verdicts.forEach(verdict -> verdict.print("met"));
+            }
             return verdicts.stream().allMatch(Verdict::met);
         }
     }
@@ -97,6 +112,7 @@ public final class ScaleBenchMain {
                         permits.running(),
                         "all " + city.size(),
                         permits.running() == city.size())
+                .expect("estates that have lost their permit", "lost", permits.lost(), "0", permits.lost() == 0)
                 .tell("until the last had one, s", "took_s", seconds(Duration.between(start, Instant.now())))
                 .tell("processor time until then, s", "cpu_s", seconds(used));
     }
@@ -176,6 +192,42 @@ public final class ScaleBenchMain {
                 .tell("simulation: cores", "simulation_cores", hundredths(rates.simulationCores()))
                 .tell("beacons of other cities that came late", "late_beacons", city.lateBeacons() - late)
                 .tell("load average", "load", Usage.load());
+    }
+
+    /** All estates have news at the same moment, twice. Telling it must cost none its permit. */
+    private Verdict election() throws InterruptedException {
+        progress.say("the quorum is silent for %d s, as during an election".formatted(ELECTION.toSeconds()));
+        var start = Instant.now();
+        city.freezeQuorum(ELECTION);
+        return survived("scale-election", start);
+    }
+
+    /** The new operator knows nothing, and needs most of the processors to learn it. */
+    private Verdict upgrade() throws IOException, InterruptedException {
+        progress.say("another operator starts, and the first one ends when that is ready");
+        var start = Instant.now();
+        city.replaceOperator(options());
+        progress.say("the first one has ended");
+        return survived("scale-upgrade", start);
+    }
+
+    private Verdict survived(String name, Instant start) throws InterruptedException {
+        Thread.sleep(LEASE.multipliedBy(2));
+        var renewals = permits.since(start);
+        var lost = permits.lost()
+                + renewals.stream().filter(PermitWatch.Renewal::lapsed).count();
+        return new Verdict(name)
+                .tell("estates with a permit", "held", permits.running())
+                .tell(
+                        "between two renewals, at most, s",
+                        "gap_max_s",
+                        of(
+                                renewals.stream()
+                                        .map(PermitWatch.Renewal::gap)
+                                        .sorted()
+                                        .toList(),
+                                1))
+                .expect("permits that ended", "lost", lost, "0", lost == 0);
     }
 
     private static Duration at(List<Duration> sorted, double share) {

@@ -36,7 +36,7 @@ final class ScaleCity implements AutoCloseable {
     private final List<String> namespaces;
     private final SimulatedPatroni patroni;
     private final QuorumAccess quorum;
-    private final OperatorProcess operator;
+    private OperatorProcess operator;
     private Kwok kwok;
     private OtherCities others;
 
@@ -135,10 +135,24 @@ final class ScaleCity implements AutoCloseable {
         Files.copy(city.quorumCredentials().resolve("ca.crt"), certificates.resolve("ca.crt"));
         Files.copy(city.quorumCredentials().resolve("client.crt"), certificates.resolve("tls.crt"));
         Files.copy(city.quorumCredentials().resolve("client.key"), certificates.resolve("tls.key"));
+        start(options);
+    }
+
+    /** As a Deployment does it: the old one ends once the new one is ready. */
+    void replaceOperator(List<String> options) throws IOException {
+        try (var old = operator) {
+            operator = new OperatorProcess(city, Files.createDirectories(folder.resolve("upgraded")), 1);
+            start(options);
+            operator.awaitReady();
+            old.stop();
+        }
+    }
+
+    private void start(List<String> options) {
         operator.start(
                 options,
                 List.of(
-                        "-Dsiaga.certificates=" + certificates,
+                        "-Dsiaga.certificates=" + folder.resolve("certificates"),
                         "-Dsiaga.leader.lease=10S",
                         "-Dsiaga.quorum.endpoints=" + String.join(",", SingleCity.quorumEndpoints())));
     }
@@ -146,6 +160,10 @@ final class ScaleCity implements AutoCloseable {
     /** What the processors gave the operator so far. One that has ended keeps nobody waiting. */
     Duration operatorCpu() {
         return operator.cpu();
+    }
+
+    void freezeQuorum(Duration time) throws InterruptedException {
+        city.freezeQuorum(time);
     }
 
     KubernetesClient admin() {
