@@ -9,7 +9,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Ready means that every estate's Patroni was looked at a moment ago. */
+/** Ready means that every estate's Patroni was looked at a moment ago; once is enough for those that wait in line. */
 @Readiness
 class EvidenceFresh implements HealthCheck {
     private static final Duration FRESH = Duration.ofSeconds(15);
@@ -24,7 +24,8 @@ class EvidenceFresh implements HealthCheck {
     public HealthCheckResponse call() {
         List<String> stale = estates.all().stream()
                 .filter(estate -> !(estate.evidence() instanceof Evidence.Observed seen)
-                        || Duration.between(seen.at(), Instant.now()).compareTo(FRESH) > 0)
+                        || Duration.between(seen.at(), Instant.now()).compareTo(FRESH) > 0
+                                && !estates.crowd().putsBehind(estate))
                 .map(estate -> estate.key().toString())
                 .toList();
         return HealthCheckResponse.named("evidence")

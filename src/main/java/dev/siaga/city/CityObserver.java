@@ -70,6 +70,15 @@ public class CityObserver {
         this.threads = threads;
     }
 
+    /** Whether a look would ask nobody now. It never waits. */
+    public boolean rests(EstateRuntime estate) {
+        return members.pods(estate.local())
+                        .flatMap(pods ->
+                                Glance.enough(estate, pods, estate.clock().now()))
+                        .isPresent()
+                && estate.looks().rests();
+    }
+
     /** Nothing was seen while it isn't known which members there are. */
     public void look(EstateRuntime estate) {
         Instant at = estate.clock().now();

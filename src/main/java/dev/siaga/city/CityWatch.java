@@ -5,8 +5,10 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.operator.Chores;
 import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
+import dev.siaga.operator.Turnstile;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
@@ -15,12 +17,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
@@ -32,6 +29,8 @@ public class CityWatch {
     private static final int AFTER_THE_ESTATES = 3000;
 
     private static final int TURNS = 30;
+    /** For an estate that waits until others are taken up. */
+    private static final int TURNS_IN_LINE = 3 * TURNS;
     /** How many estates that are new have their first look in one turn, without waiting for their own. */
     private static final int NEW_AT_ONCE = 4;
 
@@ -42,8 +41,7 @@ public class CityWatch {
     private final List<Watcher> watchers;
     private final Duration every;
     private final Loops loops;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Map<Task, Future<?>> looking = new ConcurrentHashMap<>();
+    private final Chores<Task> looking = new Chores<>(Turnstile.brisk());
     private final Set<EstateKey> known = new HashSet<>();
     private int turn;
 
@@ -65,13 +63,16 @@ public class CityWatch {
     }
 
     private void look() {
-        looking.values().removeIf(Future::isDone);
+
         known.removeIf(key -> estates.find(key).isEmpty());
-        turn = (turn + 1) % TURNS;
+        turn = (turn + 1) % TURNS_IN_LINE;
         int beginning = 0;
         for (EstateRuntime estate : estates.all()) {
             boolean due = known.contains(estate.key())
-                    ? Math.floorMod(estate.key().hashCode(), TURNS) == turn
+                    ? Math.floorMod(
+                                    estate.key().hashCode() - turn,
+                                    estate.looks().inLine() ? TURNS_IN_LINE : TURNS)
+                            == 0
                     : beginning++ < NEW_AT_ONCE;
             if (due) {
                 known.add(estate.key());
@@ -83,8 +84,8 @@ public class CityWatch {
     private void look(EstateRuntime estate) {
         estates.ownCluster(estate.key())
                 .map(CityCluster::getSpec)
-                .ifPresent(city -> watchers.forEach(watcher -> looking.computeIfAbsent(
-                        new Task(estate.key(), watcher), _ -> threads.submit(() -> look(watcher, estate, city)))));
+                .ifPresent(city -> watchers.forEach(
+                        watcher -> looking.begin(new Task(estate.key(), watcher), () -> look(watcher, estate, city))));
     }
 
     private void look(Watcher watcher, EstateRuntime estate, CityClusterSpec city) {

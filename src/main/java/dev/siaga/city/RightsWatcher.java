@@ -38,7 +38,7 @@ class RightsWatcher implements Watcher {
         if (sound != null && System.nanoTime() - sound < AGAIN.toNanos()) {
             return;
         }
-        var policy = new Refusals.Whose("FailoverPolicy", key.namespace(), key.policy());
+        var policy = key.whose();
         Optional<String> missing = rights.missing(key.namespace());
         if (missing.isPresent()) {
             soundSince.remove(key);

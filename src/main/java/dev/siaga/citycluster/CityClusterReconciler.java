@@ -23,8 +23,8 @@ import java.time.Instant;
 @ControllerConfiguration(name = "citycluster")
 public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, CityCluster> {
     private static final Duration AGAIN = Duration.ofSeconds(2);
-    /** A city of which there was nothing new to tell, and nothing to do for. */
-    private static final Duration LATER = Duration.ofSeconds(6);
+    /** A city for which there is nothing to do. */
+    private static final Duration LATER = Duration.ofSeconds(4);
 
     private final EstateRegistry estates;
     private final CityPlacement placement;
@@ -54,12 +54,16 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     protected UpdateControl<CityCluster> follow(CityCluster city, Context<CityCluster> context) {
+        Duration again = city.getStatus() != null && apart(city.getStatus()) ? LATER : AGAIN;
+        return followApart(city, context, this::turn)
+                .rescheduleAfter(estates.crowd().stretched(again));
+    }
+
+    private CityClusterStatus turn(CityCluster city) {
         City name = new City(city.getMetadata().getName());
-        CityClusterStatus status = estates.withCity(city.getMetadata().getNamespace(), name)
+        return estates.withCity(city.getMetadata().getNamespace(), name)
                 .map(estate -> seen(city, name, estate))
                 .orElseGet(() -> unlisted(city, name));
-        UpdateControl<CityCluster> told = report(city, status);
-        return told.rescheduleAfter(told.isNoUpdate() && apart(status) ? LATER : AGAIN);
     }
 
     /** Whether nobody has to be evicted, or was lately. */
@@ -69,7 +73,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     protected boolean worthWriting(CityClusterStatus before, CityClusterStatus now) {
-        return CityStatusFactory.worthWriting(before, now);
+        return CityStatusFactory.worthWriting(before, now, estates.crowd());
     }
 
     private CityClusterStatus unlisted(CityCluster city, City name) {

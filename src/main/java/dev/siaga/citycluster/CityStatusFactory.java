@@ -3,6 +3,7 @@ package dev.siaga.citycluster;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityClusterStatus.Way;
+import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.DurationText;
@@ -53,14 +54,14 @@ final class CityStatusFactory {
                         "no FailoverPolicy of this namespace lists this city: add it to spec.cities")));
     }
 
-    /** Positions grow all the time: alone they are written every half minute only. */
-    static boolean worthWriting(CityClusterStatus before, CityClusterStatus now) {
+    /** Positions grow all the time: alone they are written every half minute at most. */
+    static boolean worthWriting(CityClusterStatus before, CityClusterStatus now, Crowd crowd) {
         if (before == null || now.lastSeen() == null) {
             return !Objects.equals(before, now);
         }
         boolean due = before.lastSeen() == null
                 || Duration.between(Instant.parse(before.lastSeen()), Instant.parse(now.lastSeen()))
-                                .compareTo(REFRESH)
+                                .compareTo(crowd.stretched(REFRESH))
                         >= 0;
         return due || !steady(before).equals(steady(now));
     }

@@ -128,6 +128,10 @@ public final class CitySight {
         glanced = true;
     }
 
+    public boolean onlyGlanced() {
+        return glanced;
+    }
+
     /** Whatever is done is done by what all members said: where only the leader was asked, they are asked first. */
     public boolean awaitsCloseLook(boolean settled) {
         if (!glanced || settled) {
@@ -156,9 +160,9 @@ public final class CitySight {
         renewedAt = clock.nanoTime();
     }
 
-    /** While it waits until others are taken up it has nothing to renew, and only tells others of itself. */
+    /** While it waits until others are taken up it has nothing to renew, and only tells others what a look has shown. */
     public boolean renewalDue(Duration lease) {
-        return !inLine || since(renewedAt).compareTo(lease.dividedBy(2)) >= 0;
+        return !inLine || lookedWithin(lease) && since(renewedAt).compareTo(lease.dividedBy(2)) >= 0;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.siaga.estate;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
+import dev.siaga.operator.Refusals.Whose;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
@@ -79,6 +80,11 @@ public record EstateKey(String namespace, String policy) {
     /** The labels of what Siaga makes for this estate. */
     public Map<String, String> labels() {
         return Map.of("app.kubernetes.io/managed-by", "siaga", "siaga.dev/policy", policy);
+    }
+
+    /** Its policy tells what is refused. */
+    public Whose whose() {
+        return new Whose("FailoverPolicy", namespace, policy);
     }
 
     @Override

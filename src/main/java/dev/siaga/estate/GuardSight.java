@@ -103,8 +103,18 @@ public final class GuardSight {
         return checkedAt - nanos >= 0;
     }
 
+    /** Whether it stood at the last look, and nobody has been seen to change it since. */
+    public boolean calm() {
+        return !changed && fault.isEmpty();
+    }
+
     public boolean checkDue(Duration every) {
         long ago = clock.nanoTime() - checkedAt;
         return changed || ago >= (fault.isPresent() ? FAULT_AGAIN : every).toNanos();
+    }
+
+    /** Whether a round has begun since the last look. Rounds begin at the same moments for all estates. */
+    public boolean roundBegun(Duration every) {
+        return Math.floorDiv(clock.nanoTime(), every.toNanos()) != Math.floorDiv(checkedAt, every.toNanos());
     }
 }

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 /** What the quorum said of one estate at the last look, and for how long this replica has seen what it sees, on its own clock. */
 public final class QuorumSight {
     /** A quorum that has lost its leader answers again within this time. */
-    private static final Duration ELECTION = Duration.ofSeconds(5);
+    static final Duration ELECTION = Duration.ofSeconds(5);
 
     /**
      * What of the quorum a city goes by: the revision at its last look, and whether it knows that the quorum was set back and hasn't heard of every

@@ -71,9 +71,16 @@ public class Guard {
 
     /** Whether it is time to look after an estate's guard: at once when somebody changed it, else every few seconds. */
     public boolean due(EstateRuntime estate) {
-        return !estate.stopped()
-                && !(estate.permit() instanceof Permit.Absent)
-                && estate.guard().checkDue(CHECK_EVERY);
+        return needed(estate) && estate.guard().checkDue(CHECK_EVERY);
+    }
+
+    /** The same, or sooner: together with all other estates, so that one list of the API server serves them all. */
+    public boolean dueWithAll(EstateRuntime estate) {
+        return due(estate) || needed(estate) && estate.guard().roundBegun(CHECK_EVERY);
+    }
+
+    private static boolean needed(EstateRuntime estate) {
+        return !estate.stopped() && !(estate.permit() instanceof Permit.Absent);
     }
 
     /**
@@ -81,11 +88,14 @@ public class Guard {
      * sound once the next look finds it standing: the API server takes a moment to judge by it.
      */
     public void check(EstateRuntime estate) {
+        boolean calm = estate.guard().calm();
         estate.guard().checking();
         boolean stood = estate.guard().stood();
         Finding found = gravest(
                 shared(),
-                bound(estate, listedSound(estate) ? new Stands() : own(estate).ensure()),
+                bound(
+                        estate,
+                        calm && listedSound(estate) ? new Stands() : own(estate).ensure()),
                 permit(estate));
         boolean anew = estate.guard().kept(found instanceof Kept(String what) ? Optional.of(what) : Optional.empty());
         switch (found) {
@@ -151,14 +161,13 @@ public class Guard {
     /** What all estates share is looked at for all of them at once; only of what stood is it believed that it stands a moment later. */
     private Finding shared() {
         synchronized (lookingAtShared) {
-            long before = System.nanoTime();
             long stoodAt = sharedStoodAt.get();
-            if (before - stoodAt < SHARED_FOR) {
+            if (System.nanoTime() - stoodAt < SHARED_FOR) {
                 return new Stands();
             }
             Finding found = lookAtShared();
             if (found instanceof Stands) {
-                sharedStoodAt.compareAndSet(stoodAt, before); // unless it was changed meanwhile
+                sharedStoodAt.compareAndSet(stoodAt, System.nanoTime()); // unless it was changed meanwhile
             }
             return found;
         }
@@ -167,10 +176,6 @@ public class Guard {
     /** What stood a moment ago may not any more. */
     void sharedChanged() {
         sharedStoodAt.set(System.nanoTime() - SHARED_FOR);
-    }
-
-    void bindingChanged() {
-        listed.changed();
     }
 
     private Finding lookAtShared() {

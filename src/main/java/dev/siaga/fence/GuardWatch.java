@@ -44,7 +44,6 @@ public class GuardWatch {
             guard.sharedChanged();
             estates.all().forEach(estate -> estate.guard().changed());
         } else {
-            guard.bindingChanged();
             estates.all().forEach(estate -> changed(estate, name));
         }
     }

@@ -10,13 +10,14 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The bindings of all estates as one list shows them. It serves those that are looked at within a moment, each once. */
+/** The bindings of all estates as one list shows them. It serves those that are looked at in one round, each once. */
 final class ListedBindings {
-    private static final long FOR = Duration.ofSeconds(1).toNanos();
+    private static final long FOR = Duration.ofSeconds(2).toNanos();
 
     private final KubernetesClient client;
     private Map<String, ValidatingAdmissionPolicyBinding> known = Map.of();
     private OptionalLong listedAt = OptionalLong.empty();
+    private long answeredAt;
 
     ListedBindings(KubernetesClient client) {
         this.client = client;
@@ -25,9 +26,7 @@ final class ListedBindings {
     /** As it was listed since the last look at this estate's guard. */
     synchronized Optional<ValidatingAdmissionPolicyBinding> of(EstateRuntime estate) {
         long now = estate.clock().nanoTime();
-        if (listedAt.isEmpty()
-                || now - listedAt.getAsLong() >= FOR
-                || estate.guard().checkedSince(listedAt.getAsLong())) {
+        if (listedAt.isEmpty() || now - answeredAt >= FOR || estate.guard().checkedSince(listedAt.getAsLong())) {
             known = client
                     .admissionRegistration()
                     .v1()
@@ -38,12 +37,8 @@ final class ListedBindings {
                     .stream()
                     .collect(Collectors.toMap(binding -> binding.getMetadata().getName(), Function.identity()));
             listedAt = OptionalLong.of(now);
+            answeredAt = estate.clock().nanoTime();
         }
         return Optional.ofNullable(known.get(estate.key().bindingName()));
-    }
-
-    /** Somebody changed one of them. */
-    synchronized void changed() {
-        listedAt = OptionalLong.empty();
     }
 }

@@ -87,6 +87,7 @@ public class Announcer {
     }
 
     private void write(Whose about, Event event, Instant until) {
+        RightOfWay.OF_RENEWALS.give();
         try {
             api.client().v1().events().resource(event).create();
             refusals.ifPresent(known -> known.taken(about, ITS_EVENTS));

@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 
 /**
  * Work that nobody waits for, one turn at a time for each key. Of all that is asked for during a turn only the newest comes after it: it knows the most.
@@ -23,15 +22,10 @@ public final class Errands<K> {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<K, Turn> newest = new ConcurrentHashMap<>();
-    private final Semaphore room;
+    private final Turnstile turnstile;
 
-    public Errands() {
-        this(Integer.MAX_VALUE);
-    }
-
-    /** @param atOnce how many keys at most have a turn at the same time */
-    public Errands(int atOnce) {
-        this.room = new Semaphore(atOnce, true);
+    public Errands(Turnstile turnstile) {
+        this.turnstile = turnstile;
     }
 
     public void run(K whose, Runnable work) {
@@ -41,16 +35,14 @@ public final class Errands<K> {
     }
 
     private void serve(K whose) {
-        Turn turn = null;
+        Turn turn;
         try {
             do {
-                room.acquireUninterruptibly();
-                try {
-                    turn = newest.get(whose);
-                    turn.work.run();
-                } finally {
-                    room.release();
-                }
+                turn = turnstile.get(() -> {
+                    Turn next = newest.get(whose);
+                    next.work.run();
+                    return next;
+                });
             } while (!newest.remove(whose, turn));
         } catch (RuntimeException | Error e) {
             newest.remove(whose); // the next who asks begins anew

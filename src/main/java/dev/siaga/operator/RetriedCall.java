@@ -14,6 +14,9 @@ import org.jboss.logging.Logger;
 public final class RetriedCall<S> {
     private static final Logger LOG = Logger.getLogger(RetriedCall.class);
 
+    /** When the quorum is silent, all estates have something to say at the same moment. */
+    private static final Turnstile SPEAKING = Turnstile.brisk();
+
     private record News<S>(S state, Runnable call) {}
 
     private final String about;
@@ -70,7 +73,7 @@ public final class RetriedCall<S> {
 
     private boolean takes(News<S> news) {
         try {
-            news.call().run();
+            SPEAKING.run(news.call());
             took(news);
             return true;
         } catch (RuntimeException e) {

@@ -33,8 +33,6 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     private static final Duration STATUS_AGAIN = Duration.ofSeconds(5);
 
     private static final Duration AT_MOST = Duration.ofMinutes(1);
-    /** So many statuses are written at once apart from turns: a busy API server has more urgent things to do. */
-    private static final int AT_ONCE = 8;
 
     /** How a kind's status is read and written. */
     public record Shape<S, R>(Class<S> status, Function<S, List<Condition>> conditions, Supplier<R> fresh) {}
@@ -46,7 +44,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     /** Whose status was sent by the last turn. */
     private final Set<Whose> sent = ConcurrentHashMap.newKeySet();
 
-    private final Errands<Whose> writing = new Errands<>(AT_ONCE);
+    private final Errands<Whose> writing = new Errands<>(Turnstile.unhurried());
 
     /** @param again when to look again after a turn that failed */
     protected SteadyReconciler(Refusals refusals, AppliedCondition applied, Shape<S, R> shape, Duration again) {
@@ -113,6 +111,31 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
         return UpdateControl.noUpdate();
     }
 
+    /**
+     * The whole turn is taken apart, a few at a time: all kinds share the framework's threads, and a failover needs
+     * them just when every city has news.
+     *
+     * @param turn is given the resource as it was written last, and answers its status
+     */
+    protected final UpdateControl<R> followApart(R resource, Context<R> context, Function<R, S> turn) {
+        return followApart(resource, StatusDesk.of(context), turn);
+    }
+
+    final UpdateControl<R> followApart(R resource, StatusDesk<R> desk, Function<R, S> turn) {
+        writing.run(Whose.of(resource), () -> desk.latest(resource).ifPresent(latest -> take(latest, desk, turn)));
+        return UpdateControl.noUpdate();
+    }
+
+    private void take(R latest, StatusDesk<R> desk, Function<R, S> turn) {
+        try {
+            S status = turn.apply(latest);
+            refusals.taken(Whose.of(latest), ITS_TURN);
+            write(latest, desk, _ -> status);
+        } catch (RuntimeException | Error e) {
+            writeFailure(latest, desk, ITS_TURN, e);
+        }
+    }
+
     private void write(R latest, StatusDesk<R> desk, Function<R, S> status) {
         try {
             news(latest, status.apply(latest)).ifPresent(patch -> {
@@ -120,12 +143,16 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
                 refusals.taken(Whose.of(latest), ITS_STATUS);
             });
         } catch (RuntimeException e) {
-            Optional<R> refusal = failed(latest, ITS_STATUS, e);
-            try {
-                refusal.ifPresent(desk::write);
-            } catch (RuntimeException _) {
-                // An Event and the log say already what is refused.
-            }
+            writeFailure(latest, desk, ITS_STATUS, e);
+        }
+    }
+
+    private void writeFailure(R latest, StatusDesk<R> desk, String what, Throwable failure) {
+        Optional<R> refusal = failed(latest, what, failure);
+        try {
+            refusal.ifPresent(desk::write);
+        } catch (RuntimeException _) {
+            // An Event and the log say already what is refused.
         }
     }
 
@@ -154,7 +181,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     }
 
     /** Remembers it, and gives what is to be written so that the resource tells of it. */
-    private Optional<R> failed(R resource, String what, Exception failure) {
+    private Optional<R> failed(R resource, String what, Throwable failure) {
         if (what.equals(ITS_STATUS) && isGone(failure)) {
             return Optional.empty();
         }
@@ -168,7 +195,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
                 : Optional.of(StatusPatch.of(resource, told, shape.fresh()));
     }
 
-    private static boolean isGone(Exception failure) {
+    private static boolean isGone(Throwable failure) {
         return failure instanceof KubernetesClientException e && e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
     }
 

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
@@ -22,29 +21,27 @@ import java.util.function.UnaryOperator;
  * known of them.
  */
 public final class Watched<T extends HasMetadata> {
-    /** An operator that has just started opens hundreds: all at once, none would be answered in time. */
-    private static final Semaphore OPENING = new Semaphore(8);
     /** What is listed no sooner holds up nobody for longer. */
     private static final Duration SOON = Duration.ofSeconds(2);
+    /** An operator that has just started opens hundreds: all at once, none would be answered in time. */
+    private static final Turnstile OPENING = new Turnstile(8, SOON);
 
     private final SharedIndexInformer<T> informer;
     private boolean stopped;
 
     private Watched(SharedIndexInformer<T> informer) {
         this.informer = informer.exceptionHandler((_, _) -> true);
-        Thread.ofVirtual().name("watch").start(this::open);
+        Thread.ofVirtual().name("watch").start(() -> OPENING.run(this::open));
     }
 
     private void open() {
-        OPENING.acquireUninterruptibly();
+
         try {
             begin().toCompletableFuture().get(SOON.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException _) {
             // It goes on trying by itself.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } finally {
-            OPENING.release();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
+import dev.siaga.rules.words.Longer;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,8 +21,16 @@ public class Adoptions {
     /** An estate that isn't guarded yet goes on as it did: until the operator keeps pace, it is better off. */
     private static final Duration CALM = Duration.ofSeconds(10);
 
+    /**
+     * How long none begins, for each estate that has a permit, after a slow renewal that no adoption explains. One
+     * quick round is no proof of room, and an operator without any loses all permits in the quorum's next election.
+     */
+    private static final Duration FULL = Duration.ofMillis(150);
+
+    private final Map<EstateKey, Long> renewedAt = new HashMap<>();
     private final Map<EstateKey, Long> underWay = new HashMap<>();
     private int atOnce = FIRST;
+    private OptionalLong begunAt = OptionalLong.empty();
     /** Until then none begins. */
     private OptionalLong calmAt = OptionalLong.empty();
 
@@ -33,6 +42,7 @@ public class Adoptions {
         boolean calm = calmAt.isEmpty() || now - calmAt.getAsLong() >= 0;
         if (calm && underWay.size() < atOnce) {
             underWay.putIfAbsent(estate, now);
+            begunAt = OptionalLong.of(now);
         }
         return underWay.containsKey(estate);
     }
@@ -43,9 +53,13 @@ public class Adoptions {
      * @param took since the session that allows it was renewed
      */
     synchronized void renewed(EstateKey estate, Duration took, Duration every, long now) {
+        renewedAt.put(estate, now);
         boolean begun = underWay.remove(estate) != null;
         if (took.multipliedBy(2).compareTo(every) > 0) {
-            rest(now, every);
+            renewedAt.values().removeIf(last -> now - last > GIVEN.toNanos());
+            boolean full = begunAt.isEmpty()
+                    || now - begunAt.getAsLong() > every.multipliedBy(2).toNanos();
+            rest(now, full ? Longer.of(every, FULL.multipliedBy(renewedAt.size())) : every);
             atOnce = Math.max(FIRST, atOnce / 2);
         } else if (begun && atOnce < MOST) {
             atOnce++;

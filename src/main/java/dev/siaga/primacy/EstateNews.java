@@ -1,6 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
+import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
@@ -20,10 +21,13 @@ import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.NamePlan;
 import dev.siaga.rules.words.City;
+import dev.siaga.rules.words.Longer;
+import dev.siaga.rules.words.Shorter;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +48,7 @@ class EstateNews {
             String action,
             Reason reason,
             boolean awaitsAnother,
+            boolean awaitsLook,
             Readiness readiness,
             List<Object> members,
             List<String> readers,
@@ -62,6 +67,7 @@ class EstateNews {
                     decision.action(),
                     decision.reason(),
                     s.awaitsAnother(decision),
+                    !decision.settled() && estate.looks().onlyGlanced(),
                     Readiness.of(s),
                     s.evidence().members().stream().map(Seen::stands).toList(),
                     Readers.own(s).stream().map(Member::name).toList(),
@@ -84,6 +90,8 @@ class EstateNews {
     }
 
     private static final int FEW = 10;
+    /** Between two turns that no news calls for, of whichever estates. */
+    private static final Duration APART = Duration.ofMillis(30);
 
     private final EstateRegistry estates;
     private final Lead lead;
@@ -91,6 +99,8 @@ class EstateNews {
     private final SimpleInboundEventSource<FailoverPolicy> events = new SimpleInboundEventSource<>("news");
     private final Map<EstateKey, Seen> seen = new ConcurrentHashMap<>();
     private boolean all;
+    private volatile Crowd crowd = new Crowd(0);
+    private volatile long busy;
 
     EstateNews(EstateRegistry estates, Lead lead, PrimacyMetrics metrics) {
         this.estates = estates;
@@ -100,6 +110,14 @@ class EstateNews {
 
     EventSource<?, FailoverPolicy> events() {
         return events;
+    }
+
+    /**
+     * When a turn comes that is wanted after this time. If many estates all asked whether something has happened, none
+     * would have the time to act: they are told.
+     */
+    Duration noSoonerThan(Duration wanted) {
+        return busy <= 1 ? wanted : Longer.of(wanted, Shorter.of(APART.multipliedBy(busy), Step.AT_REST));
     }
 
     /** Told after each look at a city: where a step may come any moment, nobody waits for the next turn of {@link #look()}. */
@@ -113,6 +131,10 @@ class EstateNews {
     void look() {
         if (lead.held() && events.isRunning()) {
             all = !all;
+            crowd = estates.crowd();
+            busy = estates.all().stream()
+                    .filter(estate -> estate.looks().presses() || estate.looks().awaitsAnother())
+                    .count();
             (all ? estates.all() : pressing()).forEach(this::look);
             seen.keySet().removeIf(key -> estates.find(key).isEmpty());
         }
@@ -136,7 +158,11 @@ class EstateNews {
     boolean isNew(EstateRuntime estate) {
         Snapshot now = estate.snapshot(estate.clock().now());
         metrics.see(estate, now);
-        Seen found = Seen.of(estate, now, FailoverDecider.decide(now));
+        FailoverDecision decision = FailoverDecider.decide(now);
+        if (crowd.sitsOut(now.quorum(), decision)) {
+            return false;
+        }
+        Seen found = Seen.of(estate, now, decision);
         return !found.equals(seen.put(estate.key(), found));
     }
 }

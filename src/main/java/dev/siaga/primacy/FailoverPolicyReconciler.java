@@ -13,12 +13,13 @@ import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
 import dev.siaga.operator.SteadyReconciler;
+import dev.siaga.operator.Turnstile;
 import dev.siaga.quorum.QuorumMembers;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.FailoverDecision.Promote;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.traffic.NamesStatus;
 import dev.siaga.traffic.PublicNames;
@@ -43,18 +44,10 @@ import java.util.stream.Stream;
 @ControllerConfiguration(name = "failoverpolicy", finalizerName = "siaga.dev/primacy")
 public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicyStatus, FailoverPolicy>
         implements Cleaner<FailoverPolicy> {
-    private static final Duration AGAIN = Duration.ofMillis(500);
     /** How many steps of a move are taken at once, each from a new look at the quorum. */
     private static final int STEPS = 4;
 
     private static final Duration LATER = Duration.ofSeconds(5);
-    /** For what only time changes, and for figures. */
-    private static final Duration AT_REST = Duration.ofSeconds(3);
-
-    /** Until there may be room for one more estate. */
-    private static final Duration IN_LINE = Duration.ofSeconds(3);
-
-    private static final Duration SOON = Duration.ofMillis(150);
 
     private final EstateRegistry estates;
     private final FailoverActs acts;
@@ -63,7 +56,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private final TrafficSlices traffic;
     private final PublicNames names;
     private final DecisionReports reports;
-    private final Errands<EstateKey> leading = new Errands<>();
+    private final Errands<EstateKey> leading = new Errands<>(Turnstile.brisk());
     private final QuorumMembers members;
     private final EstateNews news;
 
@@ -83,7 +76,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 refusals,
                 applied,
                 new Shape<>(FailoverPolicyStatus.class, FailoverPolicyStatus::conditions, FailoverPolicy::new),
-                AGAIN);
+                Step.AGAIN);
         this.estates = estates;
         this.acts = acts;
         this.retirement = retirement;
@@ -110,6 +103,9 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             String why = unusable.orElse("the operator has just started and is reading the policy");
             return report(policy, context, now -> PolicyStatusFactory.unusable(now, why), LATER);
         }
+        if (sitsOut(estate.get())) {
+            return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(Step.AT_REST);
+        }
         if (estate.get().looks().awaitsAnother()) {
             reader.refresh(estate.get());
         }
@@ -118,7 +114,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         }
         Optional<Step> first = step(policy, estate.get());
         if (first.isEmpty()) {
-            return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(SOON);
+            return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(news.noSoonerThan(Step.SOON));
         }
         Step step = first.get();
         List<Step> taken = new ArrayList<>(List.of(step));
@@ -132,6 +128,10 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         }
         estate.get().looks().decided(step.decision());
         estate.get().looks().awaitAnother(step.awaitsAnother());
+        Duration again = news.noSoonerThan(step.again(estates.crowd()));
+        if (step.betweenLooks(estate.get())) {
+            return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(again);
+        }
         refusals().guard(Whose.of(policy), "its public names", () -> names.follow(policy, estate.get()));
         lead(policy, estate.get());
         taken.forEach(each -> tell(policy, estate.get(), each));
@@ -142,7 +142,13 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 now -> unusable.or(estate.get()::refused)
                         .map(why -> PolicyStatusFactory.unusable(now, why))
                         .orElseGet(() -> status(now, estate.get(), last)),
-                again(last));
+                again);
+    }
+
+    private boolean sitsOut(EstateRuntime estate) {
+        Snapshot seen = estate.snapshot(estate.clock().now());
+        return seen.quorum() instanceof Quorum.Unreachable
+                && estates.crowd().sitsOut(seen.quorum(), FailoverDecider.decide(seen));
     }
 
     private FailoverPolicyStatus status(FailoverPolicy policy, EstateRuntime estate, Step last) {
@@ -156,36 +162,6 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 move -> reports.traceOf(estate, move));
     }
 
-    /**
-     * The end of the fence grace is known. What another city does next may come any moment, and so may the city's own new primary: until it is seen,
-     * nobody writes. Where nothing is to be done, {@link EstateNews} tells when that changes.
-     */
-    private static Duration again(Step step) {
-        if (step.decision() instanceof FailoverDecision.AwaitFence await
-                && await.remaining().compareTo(AGAIN) < 0) {
-            return await.remaining().plusMillis(1);
-        }
-        boolean promoting =
-                step.decision() instanceof Promote && step.obstacle().isEmpty()
-                        || step.decision().reason() == Reason.AWAITING_LOCAL_PRIMARY;
-        if (promoting || step.awaitsAnother()) {
-            return SOON;
-        }
-        boolean rests = step.decision().settled() || step.decision() instanceof FailoverDecision.Hold;
-        return step.inLine() ? IN_LINE : rests && step.obstacle().isEmpty() ? AT_REST : AGAIN;
-    }
-
-    /** @param inLine other estates are taken up first */
-    private record Step(Snapshot seen, FailoverDecision decision, Optional<String> obstacle, boolean inLine) {
-        boolean goesOn(boolean raced) {
-            return !inLine && decision.goesOn(obstacle.isEmpty(), raced);
-        }
-
-        boolean awaitsAnother() {
-            return seen.awaitsAnother(decision);
-        }
-    }
-
     /** Empty while a look is awaited: not all members were asked before something is to be done, or none since Patroni was told to promote. */
     private Optional<Step> step(FailoverPolicy policy, EstateRuntime estate) {
         Snapshot seen = estate.snapshot(estate.clock().now());
@@ -194,12 +170,13 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 || decision instanceof Promote && estate.looks().awaitsPromotion()) {
             return Optional.empty();
         }
-        boolean inLine = acts.inLine(estate, decision);
+        boolean passedOver = acts.inLine(estate, decision);
+        boolean inLine = passedOver || estates.crowd().putsBehind(estate) && decision instanceof FailoverDecision.Hold;
         if (estate.looks().leavesLine(inLine)) {
             return Optional.empty();
         }
         Optional<String> obstacle =
-                inLine ? Optional.of("other estates are taken up first") : perform(policy, estate, decision);
+                passedOver ? Optional.of("other estates are taken up first") : perform(policy, estate, decision);
         if (decision instanceof Promote && obstacle.isEmpty()) {
             estate.looks().promoted();
         }
@@ -249,7 +226,8 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             reports.cannotRetire(policy);
         }
         if (retired != Progress.DONE) {
-            return DeleteControl.noFinalizerRemoval().rescheduleAfter(retired == Progress.UNBINDING ? AGAIN : LATER);
+            return DeleteControl.noFinalizerRemoval()
+                    .rescheduleAfter(retired == Progress.UNBINDING ? Step.AGAIN : LATER);
         }
         estates.retire(key, policy.getMetadata().getUid());
         reports.forget(key);

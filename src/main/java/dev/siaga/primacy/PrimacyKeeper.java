@@ -11,6 +11,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.fence.Permits;
+import dev.siaga.operator.Turnstile;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.QuorumWrites;
@@ -39,6 +40,9 @@ import org.jboss.logging.Logger;
 public class PrimacyKeeper {
     private static final Logger LOG = Logger.getLogger(PrimacyKeeper.class);
 
+    /** For the requests that each estate makes by itself. */
+    private final Turnstile inTurn = new Turnstile(16, Duration.ofSeconds(1));
+
     private final Renewals renewals;
     private final Permits permits;
     private final QuorumReader reader;
@@ -58,7 +62,7 @@ public class PrimacyKeeper {
     /** Reads the permit once, also where no session proves anything: nothing is decided before. */
     void learn(EstateRuntime estate) {
         if (!estate.permitSight().known()) {
-            estate.permitLearned(permits.read(estate.key()).permit());
+            estate.permitLearned(inTurn.get(() -> permits.read(estate.key())).permit());
         }
     }
 
@@ -73,21 +77,22 @@ public class PrimacyKeeper {
         }
         if (held(estate).isEmpty()) {
             if (!estate.permitSight().isFinal()) {
-                permits.seal(estate, stored);
+                inTurn.run(() -> permits.seal(estate, stored));
             } else {
                 permits.protect(stored);
             }
             publish(estate, session);
         } else if (proveHolding(estate, session, timing)
-                && !extend(estate, stored, session, timing)
+                && !inTurn.get(() -> extend(estate, stored, session, timing))
                 && own.isPresent()) {
-            extend(estate, read(estate), session, timing);
+            Permits.Stored changed = read(estate);
+            inTurn.run(() -> extend(estate, changed, session, timing));
         }
     }
 
     private Permits.Stored read(EstateRuntime estate) {
         written.remove(estate);
-        Permits.Stored stored = permits.read(estate.key());
+        Permits.Stored stored = inTurn.get(() -> permits.read(estate.key()));
         estate.permitSeen(stored.permit());
         estate.guard().permitKept(stored.kept());
         return stored;
@@ -106,7 +111,7 @@ public class PrimacyKeeper {
         if (proveHoldingAsRead(estate, session, timing)) {
             return true;
         }
-        reader.refresh(estate);
+        inTurn.run(() -> reader.refresh(estate));
         return proveHoldingAsRead(estate, session, timing);
     }
 
@@ -153,6 +158,11 @@ public class PrimacyKeeper {
     private boolean applied(EstateRuntime estate, Txn txn) {
         QuorumAnswer<TxnResult> answer = renewals.write(txn, estate.patience());
         estate.sight().wrote(answer, estate.estate().timing());
+        if (answer instanceof QuorumAnswer.Unavailable<?> silence
+                && silence.ambiguous()
+                && estate.permit() instanceof Permit.Primary) {
+            adoptions.fallBehind(estate.clock().nanoTime());
+        }
         return answer instanceof QuorumAnswer.Answered<TxnResult>(TxnResult result, Revision _) && result.succeeded();
     }
 

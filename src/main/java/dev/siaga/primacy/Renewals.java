@@ -10,12 +10,12 @@ import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Writes the renewals of many estates. While one request is under way others come in, and all of these go with the next: the quorum agrees on
@@ -32,8 +32,8 @@ final class Renewals {
             new Unavailable<>("the quorum answered another question", true);
 
     private final Etcd etcd;
-    private final ConcurrentLinkedQueue<Renewal> waiting = new ConcurrentLinkedQueue<>();
-    private final ReentrantLock turn = new ReentrantLock();
+    private final Deque<Renewal> waiting = new ArrayDeque<>();
+    private boolean sending;
 
     Renewals(Etcd etcd) {
         this.etcd = etcd;
@@ -43,7 +43,7 @@ final class Renewals {
         private final Txn txn;
         private final Duration within;
         private final long since = System.nanoTime();
-        private volatile Optional<QuorumAnswer<TxnResult>> answer = Optional.empty();
+        private final CompletableFuture<QuorumAnswer<TxnResult>> answer = new CompletableFuture<>();
 
         Renewal(Txn txn, Duration within) {
             this.txn = txn;
@@ -55,29 +55,55 @@ final class Renewals {
         }
 
         void answered(QuorumAnswer<TxnResult> said) {
-            answer = Optional.of(said);
+            answer.complete(said);
         }
     }
 
     /** No two at the same time may write to the same keys. */
     QuorumAnswer<TxnResult> write(Txn txn, Duration within) {
         Renewal own = new Renewal(txn, within);
-        waiting.add(own);
-        turn.lock();
-        try {
-            while (own.answer.isEmpty()) {
-                send(next());
-            }
-        } finally {
-            turn.unlock();
+        if (isFirst(own)) {
+            sendNext();
         }
-        return own.answer.orElseThrow();
+        return own.answer.join();
     }
 
-    private List<Renewal> next() {
+    private synchronized boolean isFirst(Renewal renewal) {
+        waiting.add(renewal);
+        boolean first = !sending;
+        sending = true;
+        return first;
+    }
+
+    /** Who has its answer goes on to its permit at once. So another thread sends what has come in meanwhile. */
+    private void sendNext() {
+        List<Renewal> together = next();
+        try {
+            send(together);
+        } catch (RuntimeException | Error e) {
+            together.forEach(renewal -> renewal.answer.completeExceptionally(e));
+            throw e;
+        } finally {
+            if (moreToSend()) {
+                Thread.startVirtualThread(this::sendNext);
+            }
+        }
+    }
+
+    private synchronized boolean moreToSend() {
+        sending = !waiting.isEmpty();
+        return sending;
+    }
+
+    private synchronized List<Renewal> next() {
         List<Renewal> together = new ArrayList<>();
         while (together.size() < AT_ONCE && !waiting.isEmpty()) {
-            together.add(waiting.remove());
+            Renewal next = waiting.remove();
+            if (together.isEmpty() && waiting.isEmpty() || next.left().isPositive()) {
+                together.add(next);
+            } else {
+                next.answered(LATE); // it would leave the others no time
+            }
         }
         return together;
     }

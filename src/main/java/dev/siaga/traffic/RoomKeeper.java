@@ -9,9 +9,11 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Scale;
+import dev.siaga.operator.Chores;
 import dev.siaga.operator.Lead;
 import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
+import dev.siaga.operator.Turnstile;
 import dev.siaga.rules.traffic.Room;
 import dev.siaga.rules.traffic.RoomSight;
 import dev.siaga.rules.watch.Finding;
@@ -27,9 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -60,9 +59,9 @@ public class RoomKeeper {
     private final Refusals refusals;
     private final Duration step;
     private final Loops loops;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
     private final Map<EstateKey, Kept> kept = new ConcurrentHashMap<>();
-    private final Map<EstateKey, Future<?>> turns = new ConcurrentHashMap<>();
+    private final Chores<EstateKey> turns = new Chores<>(Turnstile.patient());
 
     RoomKeeper(
             EstateRegistry estates,
@@ -95,8 +94,7 @@ public class RoomKeeper {
     private void look() {
         Stream.concat(estates.policies().stream().map(EstateKey::of), kept.keySet().stream())
                 .distinct()
-                .forEach(key -> turns.compute(
-                        key, (_, last) -> last == null || last.isDone() ? threads.submit(() -> turn(key)) : last));
+                .forEach(key -> turns.begin(key, () -> turn(key)));
     }
 
     private void turn(EstateKey key) {
@@ -200,7 +198,6 @@ public class RoomKeeper {
                     && estates.find(key).isEmpty()
                     && estates.policies().stream().map(EstateKey::of).noneMatch(key::equals)) {
                 kept.remove(key);
-                turns.remove(key);
             }
         });
     }

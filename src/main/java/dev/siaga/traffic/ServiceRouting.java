@@ -6,9 +6,11 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan;
+import dev.siaga.operator.Chores;
 import dev.siaga.operator.Lead;
 import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
+import dev.siaga.operator.Turnstile;
 import dev.siaga.rules.traffic.Route;
 import dev.siaga.rules.traffic.RouteState;
 import dev.siaga.traffic.EstateRouting.Routed;
@@ -22,9 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /**
@@ -44,9 +43,9 @@ public class ServiceRouting {
     private final Lead lead;
     private final Refusals refusals;
     private final Loops loops;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
     private final Map<EstateKey, EstateRouting> routings = new ConcurrentHashMap<>();
-    private final Map<EstateKey, Future<?>> turns = new ConcurrentHashMap<>();
+    private final Chores<EstateKey> turns = new Chores<>(Turnstile.brisk());
 
     ServiceRouting(
             EstateRegistry estates,
@@ -83,14 +82,12 @@ public class ServiceRouting {
         routings.keySet().stream().filter(key -> estates.find(key).isEmpty()).forEach(this::forget);
         estates.all().stream()
                 .filter(estate -> !estate.plan().services().isEmpty() || routings.containsKey(estate.key()))
-                .forEach(estate -> turns.compute(
-                        estate.key(),
-                        (_, last) -> last == null || last.isDone() ? threads.submit(() -> turn(estate)) : last));
+                .forEach(estate -> turns.begin(estate.key(), () -> turn(estate)));
     }
 
     private void forget(EstateKey estate) {
         routings.remove(estate);
-        turns.remove(estate);
+
         reports.forget(estate);
     }
 

@@ -1,6 +1,7 @@
 package dev.siaga.traffic;
 
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.Refusals;
@@ -22,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Services without a selector and the EndpointSlices behind them. Writes only what changed, also what somebody else
- * did: it looks every half minute. Of a Service only the fields it needs, so that whoever else applies it may make it a
+ * did: it looks from time to time. Of a Service only the fields it needs, so that whoever else applies it may make it a
  * load balancer. They belong to nobody, so that clients keep their address when the policy is deleted.
  */
 @Singleton
@@ -70,9 +71,11 @@ class Slices {
     private final WrittenObjects written;
     private final HostNames names;
     private final Refusals refusals;
+    private final EstateRegistry estates;
     private final Map<String, Applied> applied = new ConcurrentHashMap<>();
 
-    Slices(KubernetesClient client, HostNames names, Refusals refusals) {
+    Slices(KubernetesClient client, HostNames names, Refusals refusals, EstateRegistry estates) {
+        this.estates = estates;
         this.client = client;
         this.written = new WrittenObjects(new AtOnce(client));
         this.refusals = refusals;
@@ -93,10 +96,7 @@ class Slices {
         if (found.isEmpty() && !targets.isEmpty()) {
             return false;
         }
-        Whose whose = new Whose(
-                "FailoverPolicy",
-                entrance.estate().namespace(),
-                entrance.estate().policy());
+        Whose whose = entrance.estate().whose();
         String service = "Service " + entrance.name();
         String slice = "EndpointSlice " + entrance.name();
         Applied before = applied.get(entrance.key());
@@ -116,7 +116,8 @@ class Slices {
     }
 
     private boolean stands(Entrance entrance, Applied before) {
-        if (System.nanoTime() - before.at() < REPAIR_EVERY.toNanos()) {
+        if (System.nanoTime() - before.at()
+                < estates.crowd().stretched(REPAIR_EVERY).toNanos()) {
             return true;
         }
         boolean stands = written.stands(entrance.key());

@@ -3,6 +3,7 @@ package dev.siaga.operator;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -13,7 +14,7 @@ class ErrandsTest {
     private static final String ORDERS = "orders";
     private static final String STOCK = "stock";
 
-    private final Errands<String> errands = new Errands<>();
+    private final Errands<String> errands = new Errands<>(Turnstile.brisk());
     private final AtomicInteger ended = new AtomicInteger();
     private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch held = new CountDownLatch(1);
@@ -46,7 +47,7 @@ class ErrandsTest {
 
     @Test
     void no_more_than_so_many_have_a_turn_at_once_and_the_newest_is_done() {
-        var few = new Errands<String>(1);
+        var few = new Errands<String>(new Turnstile(1, Duration.ofMinutes(1)));
         var done = new CopyOnWriteArrayList<String>();
         few.run(ORDERS, this::turn);
         await().until(() -> begun.getCount() == 0);

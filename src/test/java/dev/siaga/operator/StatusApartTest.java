@@ -110,6 +110,24 @@ class StatusApartTest {
                 refusals.of(Whose.of(desk.stored)).stream().map(Refusal::text).toList());
     }
 
+    @Test
+    void whatATurnThrowsApartIsToldUntilOneComesToItsEnd() {
+        desk.answers.release(3);
+        reconciler.followApart(desk.stored, desk, _ -> {
+            throw SteadyReconcilerTest.refusal(403, "no evictions here");
+        });
+        await().until(() -> desk.stored.getStatus() != null);
+        assertEquals(
+                "the last look at it: no evictions here",
+                desk.stored.getStatus().conditions().getFirst().getMessage());
+
+        var well = status("Primary", new FailoverPolicy());
+        reconciler.followApart(desk.stored, desk, _ -> well);
+
+        await().until(() -> "Primary".equals(desk.stored.getStatus().phase()));
+        assertEquals("True", desk.stored.getStatus().conditions().getFirst().getStatus());
+    }
+
     private void turn(String phase) {
         reconciler.phase = phase;
         assertTrue(reconciler.reconcile(desk.stored, null).isNoUpdate());

@@ -95,4 +95,17 @@ class AdoptionsTest {
     private static EstateKey estate(int number) {
         return new EstateKey("estate-" + number, "orders");
     }
+
+    @Test
+    void where_two_hundred_are_renewed_slowly_by_themselves_one_quick_round_is_no_room_for_more() {
+        var full = new Adoptions();
+        var every = Duration.ofSeconds(3);
+        for (int i = 0; i < 200; i++) {
+            full.renewed(new EstateKey("shop-" + i, "orders"), Duration.ofMillis(10L * i), every, 0);
+        }
+        var another = new EstateKey("another", "orders");
+
+        assertFalse(full.begin(another, Duration.ofSeconds(29).toNanos()));
+        assertTrue(full.begin(another, Duration.ofSeconds(30).toNanos()));
+    }
 }

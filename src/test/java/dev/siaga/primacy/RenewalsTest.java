@@ -71,7 +71,8 @@ class RenewalsTest {
     private List<QuorumAnswer<TxnResult>> write(Renewals renewals, List<String> estates) throws Exception {
         List<Future<QuorumAnswer<TxnResult>>> answers = new ArrayList<>();
         for (String estate : estates) {
-            var answer = new FutureTask<>(() -> renewals.write(renewal(estate), PATIENCE));
+            var answer = new FutureTask<>(
+                    () -> renewals.write(renewal(estate), estate.equals("late") ? Duration.ZERO : PATIENCE));
             answers.add(answer);
             Thread writer = Thread.startVirtualThread(answer);
             assertTrue(first.await(10, TimeUnit.SECONDS));
@@ -120,5 +121,14 @@ class RenewalsTest {
 
         assertEquals(2, sent.size());
         answers.forEach(answer -> assertInstanceOf(Unavailable.class, answer));
+    }
+
+    @Test
+    void one_whose_time_is_over_leaves_the_others_together() throws Exception {
+        var answers =
+                write(to(txn -> new Answered<>(result(txn), REVISION)), List.of("first", "late", "third", "fourth"));
+
+        assertInstanceOf(Unavailable.class, answers.get(1));
+        assertEquals(List.of(1, 2), sent.stream().map(txn -> txn.then().size()).toList());
     }
 }

@@ -112,6 +112,7 @@ public final class Replica {
     private final PatroniMembers members;
     private final Recloning recloning;
     private final Adoptions adoptions = new Adoptions();
+    private boolean renewing;
 
     public Replica(
             City self,
@@ -225,7 +226,17 @@ public final class Replica {
         Duration lease = runtime.estate().timing().lease();
         sessions.renew(lease, runtime.estate().timing().margin())
                 .map(believed)
-                .ifPresent(proof -> keeper.renew(runtime, proof));
+                .filter(_ -> !renewing)
+                .ifPresent(this::renewBy);
+    }
+
+    private void renewBy(Sessions.Proof proof) {
+        renewing = true;
+        try {
+            keeper.renew(runtime, proof);
+        } finally {
+            renewing = false;
+        }
     }
 
     public static Permit permitOf(Lease lease) {

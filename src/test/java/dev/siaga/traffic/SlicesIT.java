@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Place;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.operator.AtOnce;
+import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.WrittenObjects;
 import dev.siaga.traffic.SliceManifest.Family;
@@ -192,7 +194,8 @@ class SlicesIT {
         return new Slices(
                 operator,
                 new HostNames(this::lookUp, Runnable::run, System::nanoTime),
-                new Refusals(new SimpleMeterRegistry()));
+                new Refusals(new SimpleMeterRegistry()),
+                new EstateRegistry(operator, List.of(), OperatorClock.SYSTEM, "jakarta"));
     }
 
     private InetAddress[] lookUp(String host) throws UnknownHostException {

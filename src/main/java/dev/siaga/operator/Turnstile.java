@@ -1,0 +1,140 @@
+package dev.siaga.operator;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Lets a few do their work at the same time, in the order in which they came. Hundreds at once would each open a
+ * connection, and answers would be read too late, also those that renew permits. Who takes too long goes on, but gives
+ * its place to the next: an estate that hangs stops no other.
+ */
+public final class Turnstile {
+    private static final int BRISK = Math.clamp(2L * Runtime.getRuntime().availableProcessors(), 4, 32);
+    private static final Duration MOMENT = Duration.ofMillis(250);
+    private static final Duration LONG = Duration.ofSeconds(2);
+
+    private static final class Visit {
+        private final Thread thread = Thread.currentThread();
+        private volatile boolean admitted;
+        private long since;
+    }
+
+    private final int places;
+    private final boolean givesWay;
+    private final Supplier<Duration> keptFor;
+    private final Deque<Visit> waiting = new ArrayDeque<>();
+    private final Deque<Visit> inside = new ArrayDeque<>();
+
+    /** @param keptFor how long each keeps its place while others wait */
+    public Turnstile(int places, Duration keptFor) {
+        this(places, () -> keptFor, false);
+    }
+
+    private Turnstile(int places, Supplier<Duration> keptFor, boolean givesWay) {
+        this.givesWay = givesWay;
+        this.places = places;
+        this.keptFor = keptFor;
+    }
+
+    /** For work that nobody is waiting for. It gives way to renewals. */
+    public static Turnstile unhurried() {
+        return new Turnstile(3, () -> LONG, true);
+    }
+
+    /** For work that a failover may be waiting for. */
+    public static Turnstile brisk() {
+        return new Turnstile(BRISK, MOMENT);
+    }
+
+    /** The same, and however many hang, on average one passes in this time. */
+    public static Turnstile briskAtLeast(Supplier<Duration> oneIn) {
+        return new Turnstile(
+                BRISK, () -> Collections.min(List.of(MOMENT, oneIn.get().multipliedBy(BRISK))), false);
+    }
+
+    /** For work that asks only the API server: while that answers late, more questions don't help. */
+    public static Turnstile patient() {
+        return new Turnstile(BRISK, LONG);
+    }
+
+    public void run(Runnable work) {
+        get(() -> {
+            work.run();
+            return true;
+        });
+    }
+
+    public <T> T get(Supplier<T> work) {
+        Visit visit = new Visit();
+        try {
+            arrive(visit);
+            // Who is interrupted doesn't wait: its work ends at its own first wait.
+            while (!visit.admitted && !visit.thread.isInterrupted()) {
+                LockSupport.parkNanos(this, toWait(visit));
+            }
+            if (givesWay) {
+                RightOfWay.OF_RENEWALS.give();
+            }
+            return work.get();
+        } finally {
+            leave(visit);
+        }
+    }
+
+    private synchronized void arrive(Visit visit) {
+        waiting.addLast(visit);
+        admit();
+    }
+
+    /** Only the first in line watches the clock. */
+    private synchronized long toWait(Visit visit) {
+        admit();
+        if (visit.admitted) {
+            return 0;
+        }
+        return waiting.getFirst() == visit ? stillKept() : Long.MAX_VALUE;
+    }
+
+    private synchronized void leave(Visit visit) {
+        if (visit.admitted) {
+            inside.remove(visit);
+        } else {
+            waiting.remove(visit);
+            wake(waiting.peekFirst());
+        }
+        admit();
+    }
+
+    /** Nobody has to wake up for the next to pass: on a busy machine that takes longer than the work. */
+    private void admit() {
+        Visit first = waiting.peekFirst();
+        while (!waiting.isEmpty() && (inside.size() < places || stillKept() <= 0)) {
+            if (inside.size() == places) {
+                inside.removeFirst();
+            }
+            Visit next = waiting.removeFirst();
+            next.since = System.nanoTime();
+            next.admitted = true;
+            inside.addLast(next);
+            wake(next);
+        }
+        if (waiting.peekFirst() != first) {
+            wake(waiting.peekFirst());
+        }
+    }
+
+    private long stillKept() {
+        return keptFor.get().toNanos() - (System.nanoTime() - inside.getFirst().since);
+    }
+
+    private static void wake(Visit visit) {
+        if (visit != null && visit.thread != Thread.currentThread()) {
+            LockSupport.unpark(visit.thread);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.siaga.primacy;
+
+import dev.siaga.estate.CitySight;
+import dev.siaga.estate.Crowd;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.rules.words.Longer;
+import dev.siaga.rules.words.Shorter;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+
+/** How often each estate's own city is looked at, given what all the others need. */
+record LookPace(int estates, Duration lookEvery, CitySight.Pace all) {
+    /**
+     * So long lies between two looks at all members, of whichever estates. When the quorum is silent or a city is lost,
+     * all estates need them: an operator that did nothing else would lose the permits that it still has.
+     */
+    private static final Duration CLOSE =
+            Duration.ofMillis(80).dividedBy(Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8));
+
+    /** The same while estates wait until others are taken up. */
+    private static final Duration IN_LINE = Duration.ofMillis(150);
+
+    private static final Duration IN_LINE_AT_LEAST = Duration.ofSeconds(3);
+    private static final Duration IN_LINE_AT_MOST = Duration.ofSeconds(40);
+
+    /** What all estates need just now. */
+    static LookPace of(Collection<EstateRuntime> estates, Duration lookEvery) {
+        int close = 0;
+        int pressing = 0;
+        int inLine = 0;
+        for (EstateRuntime estate : estates) {
+            if (waits(estate, estates.size())) {
+                inLine++;
+            } else {
+                close += estate.looks().close().isEmpty() ? 1 : 0;
+                pressing += estate.looks().presses() ? 1 : 0;
+            }
+        }
+        Duration usually = Longer.of(lookEvery, CLOSE.multipliedBy(close));
+        return new LookPace(
+                estates.size(),
+                lookEvery,
+                new CitySight.Pace(
+                        usually,
+                        pressing <= 1 ? Duration.ZERO : CLOSE.multipliedBy(pressing),
+                        Longer.of(IN_LINE_AT_LEAST, IN_LINE.multipliedBy(inLine))));
+    }
+
+    /** However many there are, each that is guarded is seen often enough to be renewed. */
+    CitySight.Pace of(EstateRuntime estate) {
+        Duration permit = estate.estate().timing().permit();
+        Duration inLine = Shorter.of(all.inLine(), IN_LINE_AT_MOST);
+        Duration usually = Longer.of(lookEvery, Shorter.of(all.usually(), permit.dividedBy(3)));
+        return new CitySight.Pace(
+                waits(estate, estates) ? inLine : usually, Shorter.of(all.pressing(), usually), inLine);
+    }
+
+    /** A replica that doesn't lead knows of no line, only that nobody guards the estate yet. */
+    private static boolean waits(EstateRuntime estate, int estates) {
+        return estate.looks().inLine()
+                || new Crowd(estates).putsBehind(estate) && !estate.looks().presses();
+    }
+
+    /** How long each look may hold up the next, so that all estates have theirs within a third of the shortest permit. */
+    static Duration share(Collection<EstateRuntime> estates) {
+        return estates.stream()
+                .map(estate -> estate.estate().timing().permit())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ZERO)
+                .dividedBy(3L * Math.max(1, estates.size()));
+    }
+}
