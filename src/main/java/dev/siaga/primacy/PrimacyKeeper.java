@@ -111,7 +111,7 @@ public class PrimacyKeeper {
         if (proveHoldingAsRead(estate, session, timing)) {
             return true;
         }
-        inTurn.run(() -> reader.refresh(estate));
+        reader.catchUp(estate);
         return proveHoldingAsRead(estate, session, timing);
     }
 

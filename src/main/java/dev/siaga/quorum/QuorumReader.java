@@ -9,6 +9,7 @@ import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.rules.words.Shorter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -19,6 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -43,6 +48,10 @@ public class QuorumReader {
     /** Of the estates whose documents haven't changed since. */
     private final Map<EstateKey, QuorumReading> readings = new HashMap<>();
 
+    /** Fair: while the quorum is silent the loop reads without a pause, and nobody else would come in. */
+    private final Lock readingAll = new ReentrantLock(true);
+
+    private final AtomicLong readsBegun = new AtomicLong();
     private int silentLooks;
     private long silentSince;
     private Duration apart = SHORTEST_APART;
@@ -66,6 +75,22 @@ public class QuorumReader {
     }
 
     public void readAll() {
+        readAllUnless(() -> false);
+    }
+
+    private void readAllUnless(BooleanSupplier done) {
+        readingAll.lock();
+        try {
+            if (!done.getAsBoolean()) {
+                readsBegun.incrementAndGet();
+                read();
+            }
+        } finally {
+            readingAll.unlock();
+        }
+    }
+
+    private void read() {
         List<EstateRuntime> all = List.copyOf(estates.all());
         if (all.isEmpty()) {
             return;
@@ -102,8 +127,11 @@ public class QuorumReader {
 
     /** A quorum that takes writes and tells nothing time after time isn't silent: its answer is too long to be read, or to come in time. */
     private boolean answersOthers(List<EstateRuntime> batch) {
-        return silentLooks >= SILENT_LOOKS
-                && batch.stream().anyMatch(estate -> estate.sight().tookWriteSince(silentSince));
+        return silentLooks >= SILENT_LOOKS && tookWriteInSilence(batch);
+    }
+
+    private boolean tookWriteInSilence(List<EstateRuntime> some) {
+        return some.stream().anyMatch(estate -> estate.sight().tookWriteSince(silentSince));
     }
 
     /** Why they weren't. */
@@ -136,8 +164,11 @@ public class QuorumReader {
             }
             case QuorumAnswer.Unavailable<Set<String>> u -> {
                 all.forEach(estate -> estate.quorumSilent(u.reason()));
-                apartSince = clock.nanoTime();
-                apart = apart.multipliedBy(2).compareTo(LONGEST_APART) < 0 ? apart.multipliedBy(2) : LONGEST_APART;
+                // Reading by parts costs many times as much. After a silence, permits need that time.
+                if (silentLooks > 0 && tookWriteInSilence(all)) {
+                    apartSince = clock.nanoTime();
+                    apart = Shorter.of(apart.multipliedBy(2), LONGEST_APART);
+                }
                 return false;
             }
         }
@@ -157,6 +188,19 @@ public class QuorumReader {
     /** Reads one estate now, after an act that changed it. */
     public void refresh(EstateRuntime estate) {
         heard(List.of(estate)).ifPresent(estate::quorumSilent);
+    }
+
+    /**
+     * The same for a renewal that went by an old reading. That happens to all estates together, when another replica
+     * renews too or the quorum was slow. So many share one request.
+     */
+    public void catchUp(EstateRuntime estate) {
+        if (estates.crowd().many()) {
+            long before = readsBegun.get();
+            readAllUnless(() -> readsBegun.get() != before);
+        } else {
+            refresh(estate);
+        }
     }
 
     /** What is left out of this estate's documents, if anything is. */

@@ -214,7 +214,7 @@ public final class GivenEstate {
     }
 
     /** What a look shows of these members, and whether they are configured to stand by. */
-    static Evidence.Observed look(Instant at, boolean standby, Member... members) {
+    public static Evidence.Observed look(Instant at, boolean standby, Member... members) {
         var timing = new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
         var following = new Evidence.Following(Optional.of(new Estate.Upstream("10.0.0.1", 5432)), Optional.empty());
         return new Evidence.Observed(

@@ -13,8 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.GivenEstates;
 import dev.siaga.fence.GuardedCity.Lock;
 import dev.siaga.lab.Force;
 import dev.siaga.rules.failover.Permit;
@@ -35,7 +34,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -272,7 +270,7 @@ class GuardIT {
     @Test
     void whatSomebodyEditsIsLookedAtWithinASecond() {
         city.estate().permitSeen(new Permit.Standby(1));
-        new GuardWatch(city.operator(), new OneEstate(city.estate()), city.guard()).start();
+        new GuardWatch(city.operator(), GivenEstates.only(city.estate()), city.guard()).start();
 
         assertPutRightAtOnce(() -> editPolicy(policy -> policy.getSpec().setFailurePolicy("Ignore")));
         assertPutRightAtOnce(() -> city.admin().resource(binding()).edit(binding -> {
@@ -294,20 +292,6 @@ class GuardIT {
         city.guard().check(city.estate());
 
         assertEquals(right, List.of(policy().getSpec(), binding().getSpec()));
-    }
-
-    private static final class OneEstate extends EstateRegistry {
-        private final EstateRuntime estate;
-
-        OneEstate(EstateRuntime estate) {
-            super(null, List.of(), null, estate.self().name());
-            this.estate = estate;
-        }
-
-        @Override
-        public Collection<EstateRuntime> all() {
-            return List.of(estate);
-        }
     }
 
     @Test

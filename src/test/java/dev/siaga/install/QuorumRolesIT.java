@@ -19,9 +19,9 @@ import dev.siaga.adapter.etcd.QuorumSettings;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
+import dev.siaga.estate.GivenEstates;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Command;
 import dev.siaga.operator.OperatorClock;
@@ -40,11 +40,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,7 +124,7 @@ class QuorumRolesIT {
         dev.siaga.rules.words.City lost = GivenEstate.SURABAYA;
         EtcdClient jakarta = operators.get(City.JAKARTA);
         EstateRuntime estate = GivenEstate.of(ESTATE, GivenEstate.JAKARTA);
-        var reader = new QuorumReader(new Only(estate), jakarta, OperatorClock.SYSTEM, QuorumParser::new);
+        var reader = new QuorumReader(GivenEstates.only(estate), jakarta, OperatorClock.SYSTEM, QuorumParser::new);
         assertTrue(wrote(
                 City.JAKARTA, new Operation.Put(ESTATE.epochKey(), GivenEstate.epoch(GivenEstate.JAKARTA, 4), 0)));
         String tooLong = "x".repeat(1_000_000);
@@ -156,25 +154,6 @@ class QuorumRolesIT {
     /** A megabyte takes a busy disk its time. */
     private void writesInTheEnd(City city, Operation operation) {
         await().atMost(Duration.ofSeconds(90)).until(() -> wrote(city, operation));
-    }
-
-    private static final class Only extends EstateRegistry {
-        private final EstateRuntime estate;
-
-        Only(EstateRuntime estate) {
-            super(null, List.of(), OperatorClock.SYSTEM, "jakarta");
-            this.estate = estate;
-        }
-
-        @Override
-        public Collection<EstateRuntime> all() {
-            return List.of(estate);
-        }
-
-        @Override
-        public Optional<EstateRuntime> find(EstateKey key) {
-            return Optional.of(estate);
-        }
     }
 
     @Test

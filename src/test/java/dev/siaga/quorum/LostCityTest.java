@@ -4,27 +4,15 @@ import static dev.siaga.estate.GivenEstate.BANDUNG;
 import static dev.siaga.estate.GivenEstate.JAKARTA;
 import static dev.siaga.estate.GivenEstate.SURABAYA;
 import static dev.siaga.estate.GivenEstate.beacon;
-import static dev.siaga.estate.GivenEstate.epoch;
-import static dev.siaga.estate.GivenEstate.holder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.GivenEstate;
-import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Move;
 import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -33,17 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Surabaya writes all that its role at the quorum lets it write. Jakarta goes on. */
-class LostCityTest {
+class LostCityTest extends ReadEstates {
     /** etcd takes no longer request. */
     private static final String LONGEST = "x".repeat(1_500_000);
-
-    private static final String MOVE =
-            "{\"epoch\":%d,\"to\":\"jakarta\",\"reason\":\"HolderLost\",\"startedAt\":\"2026-11-20T12:00:00Z\"}";
-
-    private final TurnedClock clock = new TurnedClock();
-    private final ShortAnswers quorum = new ShortAnswers();
-    private final Map<EstateKey, EstateRuntime> estates = new LinkedHashMap<>();
-    private final QuorumReader reader = new QuorumReader(new Given(), quorum, clock, QuorumParser::new);
 
     @ParameterizedTest
     @ValueSource(ints = {1, 40})
@@ -119,56 +99,5 @@ class LostCityTest {
 
         assertEquals(3, quorum.asked);
         estates.values().forEach(LostCityTest::heard);
-    }
-
-    private void looks(int times) {
-        for (int look = 0; look < times; look++) {
-            clock.passes(Duration.ofMillis(500));
-            estates.values().forEach(LostCityTest::beaconTaken);
-            reader.readAll();
-        }
-    }
-
-    private static void beaconTaken(EstateRuntime estate) {
-        estate.sight()
-                .wrote(
-                        new QuorumAnswer.Answered<>("", GivenEstate.revision(9)),
-                        estate.estate().timing());
-    }
-
-    private static Quorum.Reachable heard(EstateRuntime estate) {
-        return assertInstanceOf(
-                Quorum.Reachable.class, estate.snapshot(Instant.now()).quorum());
-    }
-
-    private static List<Long> epochs(EstateRuntime estate) {
-        return estate.reading().moves().stream().map(Move::epoch).toList();
-    }
-
-    private EstateRuntime estate(int number) {
-        var key = new EstateKey("orders-" + number, "orders");
-        quorum.put(key.holderKey(), holder(JAKARTA, 4));
-        quorum.put(key.epochKey(), epoch(JAKARTA, 4));
-        quorum.put(key.moveKey(4), MOVE.formatted(4));
-        for (City city : List.of(JAKARTA, BANDUNG, SURABAYA)) {
-            quorum.put(key.beaconKey(city.name()), beacon(city, city.equals(JAKARTA) ? "PRIMARY" : "STANDBY", 200));
-        }
-        return estates.computeIfAbsent(key, _ -> GivenEstate.of(key, JAKARTA, clock));
-    }
-
-    private final class Given extends EstateRegistry {
-        Given() {
-            super(null, List.of(), clock, "jakarta");
-        }
-
-        @Override
-        public Collection<EstateRuntime> all() {
-            return estates.values();
-        }
-
-        @Override
-        public Optional<EstateRuntime> find(EstateKey key) {
-            return Optional.ofNullable(estates.get(key));
-        }
     }
 }

@@ -20,6 +20,10 @@ final class ShortAnswers implements Etcd {
 
     final TreeMap<String, KeyValue> pairs = new TreeMap<>();
     int asked;
+    boolean silent;
+    /** What happens while an answer is on its way. */
+    Runnable meanwhile = () -> {};
+
     private long revision = 1;
 
     void put(String key, String value) {
@@ -61,9 +65,14 @@ final class ShortAnswers implements Etcd {
 
     private <T> QuorumAnswer<T> answered(T value, List<KeyValue> told) {
         asked++;
+        long readAt = revision;
+        meanwhile.run();
+        if (silent) {
+            return new QuorumAnswer.Unavailable<>("no answer", false);
+        }
         return told.stream().mapToLong(pair -> pair.value().length()).sum() > LONGEST
                 ? new QuorumAnswer.Unavailable<>("an answer of more than " + LONGEST + " bytes", false)
-                : new QuorumAnswer.Answered<>(value, GivenEstate.revision(revision));
+                : new QuorumAnswer.Answered<>(value, GivenEstate.revision(readAt));
     }
 
     @Override
