@@ -6,6 +6,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Lead;
+import dev.siaga.rules.failover.AtRest;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
@@ -90,6 +91,7 @@ class EstateNews {
     }
 
     private static final int FEW = 10;
+    private static final Duration JUDGED_AT_REST = Duration.ofSeconds(2);
     /** Between two turns that no news calls for, of whichever estates. */
     private static final Duration APART = Duration.ofMillis(30);
 
@@ -98,6 +100,9 @@ class EstateNews {
     private final PrimacyMetrics metrics;
     private final SimpleInboundEventSource<FailoverPolicy> events = new SimpleInboundEventSource<>("news");
     private final Map<EstateKey, Seen> seen = new ConcurrentHashMap<>();
+    /** When those that rest among many were judged last. */
+    private final Map<EstateKey, Long> judgedAt = new ConcurrentHashMap<>();
+
     private boolean all;
     private volatile Crowd crowd = new Crowd(0);
     private volatile long busy;
@@ -136,7 +141,9 @@ class EstateNews {
                     .filter(estate -> estate.looks().presses() || estate.looks().awaitsAnother())
                     .count();
             (all ? estates.all() : pressing()).forEach(this::look);
-            seen.keySet().removeIf(key -> estates.find(key).isEmpty());
+            if (seen.keySet().removeIf(key -> estates.find(key).isEmpty())) {
+                judgedAt.keySet().retainAll(seen.keySet());
+            }
         }
     }
 
@@ -154,9 +161,27 @@ class EstateNews {
         }
     }
 
+    /** What ends an estate's rest shows at once. Its other news, such as of another city's members, can wait a moment. */
+    private boolean restsAmongMany(EstateRuntime estate, Snapshot now) {
+        if (!crowd.many() || !AtRest.holds(now) || !estate.plan().names().equals(NamePlan.NONE)) {
+            judgedAt.remove(estate.key());
+            return false;
+        }
+        long time = estate.clock().nanoTime();
+        Long last = judgedAt.get(estate.key());
+        if (last != null && time - last < JUDGED_AT_REST.toNanos()) {
+            return true;
+        }
+        judgedAt.put(estate.key(), time);
+        return false;
+    }
+
     /** Whether anything is otherwise than at the last call. */
     boolean isNew(EstateRuntime estate) {
         Snapshot now = estate.snapshot(estate.clock().now());
+        if (restsAmongMany(estate, now)) {
+            return false;
+        }
         metrics.see(estate, now);
         FailoverDecision decision = FailoverDecider.decide(now);
         if (crowd.sitsOut(now.quorum(), decision)) {

@@ -8,7 +8,6 @@ import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -19,8 +18,20 @@ import jakarta.ws.rs.core.Response;
 interface PatroniApi {
 
     @GET
-    @Path("/{what}")
-    Response get(@Url String member, @PathParam("what") String what);
+    @Path("/health")
+    Response health(@Url String member);
+
+    @GET
+    @Path("/primary")
+    Response primary(@Url String member);
+
+    @GET
+    @Path("/config")
+    Response config(@Url String member);
+
+    @GET
+    @Path("/history")
+    Response history(@Url String member);
 
     @PATCH
     @Path("/config")

@@ -54,13 +54,12 @@ public class PatroniClient {
      */
     public PatroniAnswer<MemberStatus> status(PatroniMember member) {
         var date = new AtomicReference<String>();
-        PatroniAnswer<MemberStatus> answer =
-                switch (ask(member, api -> dated(api.get(address(member), "health"), date))) {
-                    // With some states Patroni answers 503 and says all the same what it is.
-                    case HttpOutcome.Replied(int status, byte[] body)
-                    when status == UNAVAILABLE && isObject(body) -> parsed(body, Parsing::status);
-                    case HttpOutcome outcome -> answer(outcome, Parsing::status);
-                };
+        PatroniAnswer<MemberStatus> answer = switch (ask(member, api -> dated(api.health(address(member)), date))) {
+            // With some states Patroni answers 503 and says all the same what it is.
+            case HttpOutcome.Replied(int status, byte[] body)
+            when status == UNAVAILABLE && isObject(body) -> parsed(body, Parsing::status);
+            case HttpOutcome outcome -> answer(outcome, Parsing::status);
+        };
         return answer.map(status -> status.at(Optional.ofNullable(date.get()).flatMap(PatroniClient::instant)));
     }
 
@@ -79,18 +78,18 @@ public class PatroniClient {
 
     /** Whether the member is the primary and holds the leader lock; the first place where a promotion shows. */
     public PatroniAnswer<Boolean> isPrimary(PatroniMember member) {
-        return switch (ask(member, api -> api.get(address(member), "primary"))) {
+        return switch (ask(member, api -> api.primary(address(member)))) {
             case HttpOutcome.Replied(int status, byte[] _) when status == UNAVAILABLE -> new Answered<>(false);
             case HttpOutcome outcome -> answer(outcome, _ -> true);
         };
     }
 
     public PatroniAnswer<PatroniConfig> config(PatroniMember member) {
-        return answer(ask(member, api -> api.get(address(member), "config")), Parsing::config);
+        return answer(ask(member, api -> api.config(address(member))), Parsing::config);
     }
 
     public PatroniAnswer<List<HistoryEntry>> history(PatroniMember member) {
-        return answer(ask(member, api -> api.get(address(member), "history")), Parsing::history);
+        return answer(ask(member, api -> api.history(address(member))), Parsing::history);
     }
 
     /** Changes the cluster's configuration; answers with all of it as it is then. Safe to repeat. */

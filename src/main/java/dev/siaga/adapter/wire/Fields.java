@@ -1,9 +1,11 @@
 package dev.siaga.adapter.wire;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -22,6 +24,7 @@ import java.util.stream.StreamSupport;
  */
 public final class Fields {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?\\d{1,19}");
+    private static final int BUFFERS = 8;
     private static final JsonMapper MAPPER = mapper();
 
     private final JsonNode object;
@@ -33,13 +36,15 @@ public final class Fields {
     }
 
     private static JsonMapper mapper() {
-        JsonMapper mapper = JsonMapper.builder()
+        // Each answer is read by a new thread, which would make its own buffers.
+        JsonFactory json = JsonFactory.builder()
+                .recyclerPool(JsonRecyclerPools.newBoundedPool(BUFFERS))
+                .streamReadConstraints(
+                        StreamReadConstraints.builder().maxNestingDepth(64).build())
+                .build();
+        return JsonMapper.builder(json)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .build();
-        mapper.getFactory()
-                .setStreamReadConstraints(
-                        StreamReadConstraints.builder().maxNestingDepth(64).build());
-        return mapper;
     }
 
     public static Fields parse(byte[] json) {

@@ -75,6 +75,15 @@ public final class EstateMirror {
         return everRead;
     }
 
+    /** Whether no incident is open here, and the quorum had none so short a time ago. */
+    boolean seenEmptyWithin(Duration time) {
+        return silence.isEmpty()
+                && System.nanoTime() - lookedAt < time.toNanos()
+                && heads.isEmpty()
+                && reading.claims().isEmpty()
+                && locals.all().values().stream().allMatch(Origin::ended);
+    }
+
     /** Why the quorum's last answer didn't come. */
     Optional<String> silence() {
         return silence;

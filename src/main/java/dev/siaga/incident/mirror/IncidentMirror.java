@@ -110,7 +110,7 @@ public class IncidentMirror {
                         .flatMap(locals -> locals.seen().stream())
                         .distinct()
                         .toList());
-                Map<EstateKey, QuorumAnswer<Reading>> said = store.read(List.copyOf(mirrors.keySet()));
+                Map<EstateKey, QuorumAnswer<Reading>> said = store.read(due());
                 said.forEach((key, answer) -> {
                     EstateMirror mirror = mirrors.get(key);
                     mirror.turn(answer).forEach(incident -> events.propagateEvent(ResourceID.fromResource(incident)));
@@ -120,6 +120,15 @@ public class IncidentMirror {
             }
             turned = true;
         });
+    }
+
+    /** Of many estates, those without an open incident are read less often. */
+    private List<EstateKey> due() {
+        Duration quiet = estates.crowd().stretched(EVERY).minus(EVERY);
+        return mirrors.values().stream()
+                .filter(mirror -> !mirror.seenEmptyWithin(quiet))
+                .map(mirror -> mirror.estate().key())
+                .toList();
     }
 
     private void follow(EstateRuntime estate) {

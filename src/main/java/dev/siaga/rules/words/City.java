@@ -8,6 +8,17 @@ public record City(String name) {
         Objects.requireNonNull(name, "a city has a name");
     }
 
+    /** Cities are compared in every decision, and the method that a record gets by itself is much slower. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof City city && name.equals(city.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
     @Override
     public String toString() {
         return name;

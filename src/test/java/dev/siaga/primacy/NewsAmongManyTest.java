@@ -1,0 +1,97 @@
+package dev.siaga.primacy;
+
+import static dev.siaga.estate.GivenEstate.BANDUNG;
+import static dev.siaga.estate.GivenEstate.JAKARTA;
+import static dev.siaga.estate.GivenEstate.beacon;
+import static dev.siaga.estate.GivenEstate.epoch;
+import static dev.siaga.estate.GivenEstate.holder;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.GivenEstate;
+import dev.siaga.estate.GivenEstates;
+import dev.siaga.operator.Lead;
+import dev.siaga.operator.TurnedClock;
+import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.Permit;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Jakarta is primary of an estate at rest. */
+class NewsAmongManyTest {
+    private static final Map<String, String> HELD = Map.of("holder", holder(JAKARTA, 1), "epoch", epoch(JAKARTA, 1));
+
+    private final TurnedClock clock = new TurnedClock();
+    private final EstateRuntime estate = GivenEstate.at(clock);
+
+    private EstateNews among(int estates) {
+        Map<EstateKey, EstateRuntime> all = new HashMap<>(Map.of(estate.key(), estate));
+        while (all.size() < estates) {
+            var key = new EstateKey("shop-" + all.size(), "orders");
+            all.put(key, GivenEstate.of(key, JAKARTA, clock));
+        }
+        GivenEstate.hears(estate, HELD);
+        estate.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(6)));
+        sees(Member.Role.PRIMARY);
+        var news =
+                new EstateNews(new GivenEstates(all, clock), new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()));
+        news.events().setEventHandler(_ -> {});
+        news.events().start();
+        news.look();
+        assertFalse(news.isNew(estate));
+        return news;
+    }
+
+    private void sees(Member.Role role) {
+        estate.observed(GivenEstate.look(clock.now(), false, GivenEstate.runs(role)));
+    }
+
+    private void bandungIsHeard() {
+        Map<String, String> documents = new HashMap<>(HELD);
+        documents.put("cities/bandung", beacon(BANDUNG, "STANDBY", 100));
+        GivenEstate.hears(estate, documents);
+    }
+
+    @Test
+    void among_few_another_city_is_news_at_once() {
+        EstateNews news = among(30);
+
+        bandungIsHeard();
+
+        assertTrue(news.isNew(estate));
+    }
+
+    @Test
+    void among_many_two_seconds_later() {
+        EstateNews news = among(31);
+
+        bandungIsHeard();
+
+        assertFalse(news.isNew(estate));
+        clock.passes(Duration.ofSeconds(2));
+        assertTrue(news.isNew(estate));
+    }
+
+    @Test
+    void a_primary_that_runs_no_more_never_waits() {
+        EstateNews news = among(31);
+
+        sees(Member.Role.REPLICA);
+
+        assertTrue(news.isNew(estate));
+    }
+
+    @Test
+    void nor_does_a_holder_that_is_gone() {
+        EstateNews news = among(31);
+
+        GivenEstate.hears(estate, Map.of("epoch", epoch(JAKARTA, 1)));
+
+        assertTrue(news.isNew(estate));
+    }
+}
