@@ -22,8 +22,9 @@ public class Adoptions {
     private static final Duration CALM = Duration.ofSeconds(10);
 
     /**
-     * How long none begins, for each estate that has a permit, after a slow renewal that no adoption explains. One
-     * quick round is no proof of room, and an operator without any loses all permits in the quorum's next election.
+     * How long none begins, for each estate that has a permit, after two slow rounds in a row that no adoption
+     * explains. One round proves nothing, quick or slow. An operator without room loses all permits in the quorum's
+     * next election.
      */
     private static final Duration FULL = Duration.ofMillis(150);
 
@@ -31,6 +32,8 @@ public class Adoptions {
     private final Map<EstateKey, Long> underWay = new HashMap<>();
     private int atOnce = FIRST;
     private OptionalLong begunAt = OptionalLong.empty();
+    /** When the last round of renewals began that was slow. */
+    private OptionalLong slowRound = OptionalLong.empty();
     /** Until then none begins. */
     private OptionalLong calmAt = OptionalLong.empty();
 
@@ -48,22 +51,29 @@ public class Adoptions {
     }
 
     /**
-     * A permit was renewed. If that took half of the time until the next renewal, the operator has no room for more estates just now.
+     * A permit was renewed. If that took two thirds of the time until the next renewal, the operator has no room for more estates just now.
      *
      * @param took since the session that allows it was renewed
      */
     synchronized void renewed(EstateKey estate, Duration took, Duration every, long now) {
         renewedAt.put(estate, now);
         boolean begun = underWay.remove(estate) != null;
-        if (took.multipliedBy(2).compareTo(every) > 0) {
+        if (took.multipliedBy(3).compareTo(every.multipliedBy(2)) > 0) {
             renewedAt.values().removeIf(last -> now - last > GIVEN.toNanos());
-            boolean full = begunAt.isEmpty()
+            boolean unexplained = begunAt.isEmpty()
                     || now - begunAt.getAsLong() > every.multipliedBy(2).toNanos();
+            long round = now - took.toNanos();
+            boolean full = unexplained && followsSlowRound(round, every);
+            slowRound = OptionalLong.of(round);
             rest(now, full ? Longer.of(every, FULL.multipliedBy(renewedAt.size())) : every);
             atOnce = Math.max(FIRST, atOnce / 2);
         } else if (begun && atOnce < MOST) {
             atOnce++;
         }
+    }
+
+    private boolean followsSlowRound(long round, Duration every) {
+        return slowRound.isPresent() && Math.round((double) (round - slowRound.getAsLong()) / every.toNanos()) == 1;
     }
 
     /** A renewal failed, or didn't come: for a while none begins, and then a few. */

@@ -52,10 +52,10 @@ class AdoptionsTest {
     void a_permit_that_is_renewed_late_shows_that_there_is_no_room_for_more() {
         IntStream.range(0, 10).forEach(n -> {
             assertTrue(begins(n, 0));
-            renews(n, EVERY.dividedBy(2));
+            renews(n, Duration.ofSeconds(2));
         });
 
-        renews(3, EVERY.dividedBy(2).plusMillis(1));
+        renews(3, Duration.ofSeconds(2).plusMillis(1));
 
         assertFalse(begins(10, 2));
         assertEquals(7, IntStream.range(10, 100).filter(n -> begins(n, 3)).count());
@@ -96,16 +96,29 @@ class AdoptionsTest {
         return new EstateKey("estate-" + number, "orders");
     }
 
-    @Test
-    void where_two_hundred_are_renewed_slowly_by_themselves_one_quick_round_is_no_room_for_more() {
-        var full = new Adoptions();
-        var every = Duration.ofSeconds(3);
-        for (int i = 0; i < 200; i++) {
-            full.renewed(new EstateKey("shop-" + i, "orders"), Duration.ofMillis(10L * i), every, 0);
+    /** The last of two hundred is renewed three seconds after the round began. */
+    private void slowRound(int second) {
+        for (int i = 1; i <= 200; i++) {
+            Duration took = Duration.ofMillis(15L * i);
+            adoptions.renewed(estate(i), took, EVERY, took.plusSeconds(second).toNanos());
         }
-        var another = new EstateKey("another", "orders");
+    }
 
-        assertFalse(full.begin(another, Duration.ofSeconds(29).toNanos()));
-        assertTrue(full.begin(another, Duration.ofSeconds(30).toNanos()));
+    @Test
+    void where_two_rounds_in_a_row_are_slow_by_themselves_one_quick_round_is_no_room_for_more() {
+        slowRound(0);
+        slowRound(3);
+
+        assertFalse(begins(0, 35));
+        assertTrue(begins(0, 36));
+    }
+
+    @Test
+    void a_round_that_is_slow_now_and_then_holds_up_the_next_estate_for_one_round() {
+        slowRound(0);
+        slowRound(9);
+
+        assertFalse(begins(0, 14));
+        assertTrue(begins(0, 15));
     }
 }
