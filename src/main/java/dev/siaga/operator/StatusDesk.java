@@ -23,7 +23,10 @@ interface StatusDesk<R extends HasMetadata> {
         return new StatusDesk<>() {
             @Override
             public Optional<R> latest(R resource) {
-                return context.getPrimaryCache().get(ResourceID.fromResource(resource));
+                // An operator that ends may still have hundreds in line, and a cache that was stopped throws.
+                return context.eventSourceRetriever().getControllerEventSource().isRunning()
+                        ? context.getPrimaryCache().get(ResourceID.fromResource(resource))
+                        : Optional.empty();
             }
 
             @Override
