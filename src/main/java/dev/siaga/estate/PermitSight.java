@@ -7,6 +7,7 @@ import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  */
 public final class PermitSight {
     private final OperatorClock clock;
+    private volatile OptionalLong renewedAt = OptionalLong.empty();
     private volatile Permit permit = new Permit.Absent();
     private volatile boolean known;
     private volatile Optional<Permit.Primary> sealed = Optional.empty();
@@ -110,5 +112,14 @@ public final class PermitSight {
     /** While an extension may be on its way, nothing can be proved from the end that was seen. */
     Permit provable() {
         return isFinal() ? permit() : new Permit.Primary(permit.epoch(), Instant.MAX);
+    }
+
+    /** This replica has taken all steps of a renewal, also if another one wrote the permit first. */
+    public void renewed() {
+        renewedAt = OptionalLong.of(clock.nanoTime());
+    }
+
+    public boolean renewedWithin(Duration time) {
+        return renewedAt.stream().anyMatch(at -> clock.nanoTime() - at < time.toNanos());
     }
 }

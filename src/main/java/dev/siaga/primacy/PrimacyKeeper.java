@@ -82,11 +82,12 @@ public class PrimacyKeeper {
                 permits.protect(stored);
             }
             publish(estate, session);
-        } else if (proveHolding(estate, session, timing)
-                && !inTurn.get(() -> extend(estate, stored, session, timing))
-                && own.isPresent()) {
-            Permits.Stored changed = read(estate);
-            inTurn.run(() -> extend(estate, changed, session, timing));
+        } else if (proveHolding(estate, session, timing)) {
+            if (!inTurn.get(() -> extend(estate, stored, session, timing)) && own.isPresent()) {
+                Permits.Stored changed = read(estate);
+                inTurn.run(() -> extend(estate, changed, session, timing));
+            }
+            estate.permitSight().renewed();
         }
     }
 

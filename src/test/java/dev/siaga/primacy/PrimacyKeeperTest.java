@@ -9,6 +9,7 @@ import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
+import dev.siaga.estate.GivenEstates;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.Sessions;
@@ -90,6 +91,39 @@ class PrimacyKeeperTest {
         assertTrue(permits.replace(GivenEstate.KEY, "jakarta", before, permit, Duration.ofSeconds(6)));
         reads = 0;
         writes = 0;
+    }
+
+    @Test
+    void a_new_replica_can_take_over_once_it_has_renewed_and_stays_ready_then() {
+        var takeover = new Takeover(GivenEstates.only(jakarta), permits);
+        assertEquals(Optional.of(GivenEstate.KEY), takeover.awaited());
+
+        renewed(one, jakarta, 2000);
+        assertEquals(Optional.empty(), takeover.awaited());
+
+        clock.passes(Duration.ofMinutes(1));
+        write(new Permit.Primary(1, clock.now().plusSeconds(6)));
+        assertEquals(Optional.empty(), takeover.awaited());
+    }
+
+    @Test
+    void one_without_the_quorum_cannot_for_as_long_as_another_one_renews() {
+        var takeover = new Takeover(GivenEstates.only(jakarta), permits);
+        one.learn(jakarta);
+
+        clock.passes(Duration.ofMinutes(1));
+        write(new Permit.Primary(1, clock.now().plusSeconds(6)));
+        assertEquals(Optional.of(GivenEstate.KEY), takeover.awaited());
+
+        clock.passes(Duration.ofSeconds(6));
+        assertEquals(Optional.empty(), takeover.awaited());
+    }
+
+    @Test
+    void a_standby_city_has_nothing_to_take_over() {
+        write(new Permit.Standby(1));
+
+        assertEquals(Optional.empty(), new Takeover(GivenEstates.only(jakarta), permits).awaited());
     }
 
     private void renewed(PrimacyKeeper keeper, EstateRuntime estate, long later) {

@@ -1,9 +1,24 @@
 package dev.siaga.lab.estate;
 
+import static java.util.stream.Collectors.toSet;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.wire.Fields;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +28,7 @@ import org.junit.jupiter.api.Test;
 class NoMoveIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
     private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final String SHORT_LEASE = "{\"lease\": {\"duration\": \"8s\", \"renewEvery\": \"2s\"}}";
 
     @Override
     Duration toHeal() {
@@ -47,11 +63,75 @@ class NoMoveIT extends FaultScenario {
                 running().judges().journal(old()).since(begun()).longestOutage().compareTo(Duration.ofSeconds(3)) < 0,
                 "the writer noticed");
         running().judges().tell("operator-restarted");
-        running().policies().change("{\"spec\": {\"lease\": {\"duration\": \"8s\", \"renewEvery\": \"2s\"}}}");
+        patchPolicy(SHORT_LEASE);
     }
 
     @Test
     @Order(2)
+    @Fault("upgrade-without-quorum")
+    void an_upgrade_whose_replica_cannot_reach_the_quorum_ends_no_other() {
+        patchPolicy("{\"lease\": %s}".formatted(Policies.LEASE_OF_USERS));
+        List<String> before = lab().operator(old().name()).pods();
+
+        setQuorum("{\"name\": \"SIAGA_QUORUM_ENDPOINTS\", \"value\": \"https://127.0.0.1:1\"}");
+        running().until("the new replica to say what it lacks", PATIENCE, this::newReplicaLacksOnlyPermits);
+        // Longer than a permit lasts, and than a kubelet needs to see that a Pod is ready.
+        await().during(Duration.ofSeconds(15))
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertEquals(
+                        Set.copyOf(before),
+                        replicas(true).map(pod -> pod.getMetadata().getName()).collect(toSet())));
+        setQuorum("{\"name\": \"SIAGA_QUORUM_ENDPOINTS\", \"$patch\": \"delete\"}");
+        running().until("the way back", PATIENCE, () -> OperatorInstall.isWhole(lab(), old()));
+
+        assertEquals(epochBefore(), running().policies().epoch(), running().policies()::summary);
+        running().judges().tell("upgrade-without-quorum");
+        patchPolicy(SHORT_LEASE);
+    }
+
+    private void setQuorum(String variable) {
+        client(old())
+                .apps()
+                .deployments()
+                .inNamespace("siaga-system")
+                .withName("siaga")
+                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), """
+                        {"spec": {"template": {"spec": {"containers": [{"name": "operator", "env": [%s]}]}}}}""".formatted(variable));
+    }
+
+    private Stream<Pod> replicas(boolean ready) {
+        return client(old()).pods().inNamespace("siaga-system").list().getItems().stream()
+                .filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod) == ready);
+    }
+
+    private boolean newReplicaLacksOnlyPermits() {
+        return replicas(false)
+                .flatMap(pod -> Stream.ofNullable(pod.getStatus().getPodIP()))
+                .anyMatch(address -> failedChecks(address).equals(List.of("permits")));
+    }
+
+    /** None while it doesn't listen yet. */
+    private static List<String> failedChecks(String address) {
+        try (var http = HttpClient.newHttpClient()) {
+            var question = HttpRequest.newBuilder(URI.create("http://" + address + ":8080/q/health/ready"))
+                    .timeout(Duration.ofSeconds(5))
+                    .build();
+            return Fields.tree(http.send(question, BodyHandlers.ofByteArray()).body())
+                    .path("checks")
+                    .valueStream()
+                    .filter(check -> check.path("status").asText().equals("DOWN"))
+                    .map(check -> check.path("name").asText())
+                    .toList();
+        } catch (IOException _) {
+            return List.of();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    @Order(3)
     @Fault("incident-adopted")
     void an_open_incident_of_a_city_that_loses_power_goes_on_in_the_primary_city() {
         var home = others().getLast();
