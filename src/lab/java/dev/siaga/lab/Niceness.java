@@ -16,8 +16,18 @@ public final class Niceness {
 
     /** Gives this process's session another turn from now on, where the kernel groups by sessions. */
     public static void change(int nice) {
+        ofSession(ProcessHandle.current().pid(), nice);
+    }
+
+    /** Undoes {@link #words} for a process that runs. */
+    public static void reset(long pid) {
+        ofSession(pid, 0);
+        Command.run(List.of("renice", "-n", "0", "-g", Long.toString(pid)));
+    }
+
+    private static void ofSession(long pid, int nice) {
         try {
-            Files.writeString(Path.of("/proc/self/autogroup"), Integer.toString(nice));
+            Files.writeString(Path.of("/proc/" + pid + "/autogroup"), Integer.toString(nice));
         } catch (IOException _) {
             // It goes on as it began.
         }

@@ -66,11 +66,14 @@ public final class ScaleBenchMain {
             List<Verdict> verdicts = new ArrayList<>();
             try {
                 verdicts.add(bench.begin());
-                verdicts.add(bench.steady());
+                Rest rest = bench.rest();
+                verdicts.add(bench.steady(rest));
+                verdicts.add(bench.cost(rest));
                 verdicts.add(bench.election());
-                // A machine that is too small for one operator has no room for a second.
-                if (verdicts.getFirst().met()) {
+                if (verdicts.getFirst().met() && rest.rates().roomForAnotherOperator()) {
                     verdicts.add(bench.upgrade());
+                } else {
+                    progress.say("no upgrade is played: this machine has no processor time for a second operator");
                 }
             } finally {
                 verdicts.forEach(verdict -> verdict.print("met"));
@@ -117,7 +120,10 @@ public final class ScaleBenchMain {
                 .tell("processor time until then, s", "cpu_s", seconds(used));
     }
 
-    private Verdict steady() throws Exception {
+    /** What was seen while nothing happened. */
+    private record Rest(List<PermitWatch.Renewal> renewals, ScaleMeters.Rates rates, Usage operator, int lateBeacons) {}
+
+    private Rest rest() throws Exception {
         progress.say(
                 "%d s to settle, then %d s in which nothing happens".formatted(SETTLE.toSeconds(), STEADY.toSeconds()));
         Thread.sleep(SETTLE);
@@ -126,10 +132,13 @@ public final class ScaleBenchMain {
         var start = Instant.now();
         Thread.sleep(STEADY);
         var after = city.meters();
-        var rates = after.since(before);
         progress.say("requests to the API server, for each estate and minute: "
                 + after.apiRequests().told(before.apiRequests(), city.size()));
-        var renewals = permits.since(start);
+        return new Rest(permits.since(start), after.since(before), after.operator(), city.lateBeacons() - late);
+    }
+
+    private Verdict steady(Rest rest) {
+        var renewals = rest.renewals();
         var gaps = renewals.stream().map(PermitWatch.Renewal::gap).sorted().toList();
         var lateBy = gaps.stream()
                 .map(gap -> gap.compareTo(RENEW_EVERY) < 0 ? Duration.ZERO : gap.minus(RENEW_EVERY))
@@ -158,7 +167,13 @@ public final class ScaleBenchMain {
                         renewals.stream().filter(PermitWatch.Renewal::lapsed).count(),
                         "0",
                         renewals.stream().noneMatch(PermitWatch.Renewal::lapsed))
-                .expect("highest epoch", "epoch", permits.highestEpoch(), "1", permits.highestEpoch() == 1)
+                .expect("highest epoch", "epoch", permits.highestEpoch(), "1", permits.highestEpoch() == 1);
+    }
+
+    private Verdict cost(Rest rest) throws IOException {
+        var rates = rest.rates();
+        return new Verdict("scale-cost")
+                .tell("estates", "estates", city.size())
                 .tell("operator: cores", "operator_cores", hundredths(rates.operatorCores()))
                 .expect(
                         "operator: thousandths of a core for each estate",
@@ -172,15 +187,12 @@ public final class ScaleBenchMain {
                         hundredths(rates.requests() / city.size()),
                         "at most " + MOST_REQUESTS,
                         rates.requests() <= MOST_REQUESTS * city.size())
-                .tell(
-                        "operator: resident, MiB",
-                        "operator_mib",
-                        after.operator().residentMebibytes())
+                .tell("operator: resident, MiB", "operator_mib", rest.operator().residentMebibytes())
                 .tell(
                         "operator: resident at most, MiB",
                         "operator_peak_mib",
-                        after.operator().peakMebibytes())
-                .tell("operator: threads", "operator_threads", after.operator().threads())
+                        rest.operator().peakMebibytes())
+                .tell("operator: threads", "operator_threads", rest.operator().threads())
                 .tell("API server: cores", "api_cores", hundredths(rates.apiServerCores()))
                 .tell("API server: requests, a second", "api_requests_per_s", hundredths(rates.apiRequests()))
                 .tell("all etcd: cores", "etcd_cores", hundredths(rates.quorumCores()))
@@ -190,7 +202,7 @@ public final class ScaleBenchMain {
                         hundredths(rates.quorumRequests()))
                 .tell("Patroni: requests, a second", "patroni_requests_per_s", hundredths(rates.patroniRequests()))
                 .tell("simulation: cores", "simulation_cores", hundredths(rates.simulationCores()))
-                .tell("beacons of other cities that came late", "late_beacons", city.lateBeacons() - late)
+                .tell("beacons of other cities that came late", "late_beacons", rest.lateBeacons())
                 .tell("load average", "load", Usage.load());
     }
 

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.siaga.incident.OperatorProcess;
 import dev.siaga.lab.Network;
+import dev.siaga.lab.Niceness;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.SingleCity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -144,6 +145,7 @@ final class ScaleCity implements AutoCloseable {
             operator = new OperatorProcess(city, Files.createDirectories(folder.resolve("upgraded")), 1);
             start(options);
             operator.awaitReady();
+            Niceness.reset(operator.pid()); // from now on the permits depend on it
             old.stop();
         }
     }

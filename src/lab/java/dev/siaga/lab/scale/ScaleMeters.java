@@ -38,6 +38,12 @@ record ScaleMeters(
         double requests() {
             return apiRequests + quorumRequests + patroniRequests;
         }
+
+        /** Elsewhere it has a Node of its own. While it starts, it needs twice as much as later. */
+        boolean roomForAnotherOperator() {
+            double used = operatorCores + simulationCores + apiServerCores + quorumCores;
+            return used + 2 * operatorCores <= Runtime.getRuntime().availableProcessors();
+        }
     }
 
     static ScaleMeters read(OperatorProcess operator, long patroniRequests, KubernetesClient admin, String member)
