@@ -51,8 +51,8 @@ record ImagePlan(String base, Path application, Map<String, String> labels, Inst
     /** The words that start the operator. */
     private List<String> entrypoint() {
         if (isNative()) {
-            // The JVM takes as much of the Deployment's memory.
-            return List.of(PROGRAM, "-Xmx128m");
+            // As the JVM does it: who raises the Deployment's memory limit for more estates gets more heap.
+            return List.of(PROGRAM, "-XX:MaximumHeapSizePercent=25");
         }
         return List.of(
                 "java",
