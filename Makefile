@@ -105,9 +105,9 @@ native-image: jdk target/test.classpath ## The image with the native executable 
 RELEASE = $(VERSION:-SNAPSHOT=)
 
 .PHONY: release-files
-release-files: jdk target/test.classpath target/quarkus-app/quarkus-run.jar target/siaga.cdx.json bundle-fresh ## What a release publishes beside its image: install YAML, chart, bundle, kubectl plugin, krew manifest, bill of materials, in target/release
+release-files: jdk target/test.classpath target/quarkus-app/quarkus-run.jar target/siaga.cdx.json bundle-fresh ## What a release publishes beside its image: install YAML, chart, bundle, kubectl plugin, krew manifest, bill of materials, in target/release (EXECUTABLES="amd64=FILE arm64=FILE": plugins without Java)
 	@rm -rf target/release && mkdir -p target/release/kustomize
-	@tools/plugin $(RELEASE) $(REVISION_TIME) target/release
+	@tools/plugin $(RELEASE) $(REVISION_TIME) target/release $(EXECUTABLES)
 	@"$(PACKAGING)/validate-krew-manifest" -manifest target/release/siaga.yaml -skip-install
 	@tools/chart $(RELEASE) target/chart/release/siaga && "$(PACKAGING)/helm" package target/chart/release/siaga -d target/release >/dev/null
 	@printf 'resources: [../../../config/base]\nimages: [{name: ghcr.io/siaga-dev/siaga, newTag: "%s"}]\n' $(RELEASE) >target/release/kustomize/kustomization.yaml

@@ -13,6 +13,7 @@ env:
 
 jobs:
   test:
+    needs: image # its executables are the plugin, too
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     container: {image: "debian:12@sha256:813017f3d62be4b5891a7acca6a01bdcd4b8513daa81b1ab99d3a50385b26931", options: --privileged}
@@ -30,7 +31,9 @@ jobs:
           [ "v$version" = "$GITHUB_REF_NAME" ] || { echo "pom.xml says $version, the tag $GITHUB_REF_NAME" >&2; exit 1; }
       - run: make check
       - run: make test-all
-      - run: make release-files
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with: {pattern: executable-*, path: target/executables}
+      - run: make release-files EXECUTABLES="amd64=target/executables/executable-amd64/siaga arm64=target/executables/executable-arm64/siaga"
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with: {name: files, path: target/release, if-no-files-found: error}
 
@@ -41,10 +44,10 @@ jobs:
     strategy:
       matrix:
         include:
-          - {name: amd64, runner: ubuntu-24.04, java: temurin}
-          - {name: arm64, runner: ubuntu-24.04-arm, java: temurin}
-          - {name: amd64-native, runner: ubuntu-24.04, java: graalvm-community}
-          - {name: arm64-native, runner: ubuntu-24.04-arm, java: graalvm-community}
+          - {name: amd64-jvm, runner: ubuntu-24.04, java: temurin}
+          - {name: arm64-jvm, runner: ubuntu-24.04-arm, java: temurin}
+          - {name: amd64, runner: ubuntu-24.04, java: graalvm-community}
+          - {name: arm64, runner: ubuntu-24.04-arm, java: graalvm-community}
     steps:
       - run: apt-get update -q && apt-get install -y -q --no-install-recommends build-essential ca-certificates curl git maven procps python3 zlib1g-dev
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
@@ -57,8 +60,18 @@ jobs:
         run: make image
       - if: matrix.java != 'temurin'
         run: make native && make native-image && mv target/image/siaga-native.tar target/image/siaga.tar
+      - name: The executable is the plugin, too, and reads what users type
+        if: matrix.java != 'temurin'
+        run: |
+          mkdir plugin && cp tools/kubectl/kubectl-siaga plugin && cp target/siaga-*-runner plugin/siaga
+          plugin/siaga -XX:MaximumHeapSizePercent=25 version # as the image starts it
+          plugin/kubectl-siaga | grep 'Usage: kubectl siaga'
+          { plugin/kubectl-siaga 'Café' 2>&1 || true; } | grep 'Café'
+      - if: matrix.java != 'temurin'
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with: {name: "executable-${{ matrix.name }}", path: plugin/siaga, if-no-files-found: error}
       - name: The executable takes over from a city that loses power
-        if: matrix.name == 'amd64-native'
+        if: matrix.name == 'amd64'
         run: SIAGA_NATIVE=$(echo "$PWD"/target/siaga-*-runner) make fault NAME=power-cut
       - id: syft
         uses: anchore/sbom-action/download-syft@e22c389904149dbc22b58101806040fa8d37a610 # v0.24.0
@@ -97,7 +110,7 @@ jobs:
         id: push
         run: |
           version=${GITHUB_REF_NAME#v}
-          for kind in '' -native; do
+          for kind in '' -jvm; do
             images=
             for arch in amd64 arm64; do
               name=$arch$kind
@@ -109,23 +122,23 @@ jobs:
             echo "list$kind=$(docker buildx imagetools inspect "$IMAGE:$version$kind" --format '{{json .Manifest}}' | jq -r .digest)" >>"$GITHUB_OUTPUT"
           done
       - name: Sign the lists and the images, and say what they are made of
-        env: {LIST: "${{ steps.push.outputs.list }}", NATIVE: "${{ steps.push.outputs.list-native }}"}
+        env: {LIST: "${{ steps.push.outputs.list }}", JVM: "${{ steps.push.outputs.list-jvm }}"}
         run: |
-          cosign sign --yes --recursive "$IMAGE@$LIST" "$IMAGE@$NATIVE"
+          cosign sign --yes --recursive "$IMAGE@$LIST" "$IMAGE@$JVM"
           for digest in *.digest; do
             name=${digest%.digest}
             cosign attest --yes --type cyclonedx --predicate "parts/image-$name/siaga-$name.cdx.json" "$IMAGE@$(cat "$digest")"
           done
           # Nobody can read out of an executable which libraries it was built from.
           for arch in amd64 arm64; do
-            cosign attest --yes --type cyclonedx --predicate parts/files/siaga-*.cdx.json "$IMAGE@$(cat "$arch-native.digest")"
+            cosign attest --yes --type cyclonedx --predicate parts/files/siaga-*.cdx.json "$IMAGE@$(cat "$arch.digest")"
           done
       - name: Where the image comes from
         uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
         with: {subject-name: "${{ env.IMAGE }}", subject-digest: "${{ steps.push.outputs.list }}", push-to-registry: true}
-      - name: Where the native image comes from
+      - name: Where the image with a JVM comes from
         uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
-        with: {subject-name: "${{ env.IMAGE }}", subject-digest: "${{ steps.push.outputs.list-native }}", push-to-registry: true}
+        with: {subject-name: "${{ env.IMAGE }}", subject-digest: "${{ steps.push.outputs.list-jvm }}", push-to-registry: true}
       - name: Where the files come from
         uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
         with: {subject-path: "parts/files/*"}

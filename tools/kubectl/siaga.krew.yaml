@@ -1,4 +1,4 @@
-# The krew manifest of a release: tools/plugin fills VERSION and SHA256 in. The archive holds kubectl-siaga, kubectl_complete-siaga, quarkus-app/ and LICENSE.
+# The krew manifest of a release: tools/plugin fills VERSION in, and adds the platforms.
 apiVersion: krew.googlecontainertools.github.com/v1alpha2
 kind: Plugin
 metadata:
@@ -12,13 +12,5 @@ spec:
     lead to; moves the primary, fences a city, runs drills; declares incidents and follows them to the postmortem; examines an estate
     before it is trusted, and writes the manifests for Patroni clusters that are there already.
   caveats: |
-    Needs Java 25 on the PATH or in JAVA_HOME.
+    Except on Linux for amd64 and arm64, it needs Java 25 on the PATH or in JAVA_HOME.
   platforms:
-    - selector:
-        matchExpressions:
-          - {key: os, operator: In, values: [linux, darwin]}
-      uri: https://github.com/siaga-dev/siaga/releases/download/vVERSION/kubectl-siaga-VERSION.tar.gz
-      sha256: SHA256
-      bin: kubectl-siaga
-      files:
-        - {from: "*", to: .}

@@ -72,6 +72,14 @@ class LauncherIT {
     }
 
     @Test
+    void without_a_command_it_lists_them() throws Exception {
+        Ended bare = kubectl("siaga");
+
+        assertEquals(0, bare.code(), bare.err());
+        assertTrue(bare.out().startsWith("Usage: kubectl siaga"), bare.out());
+    }
+
+    @Test
     void kubectl_is_told_how_to_go_on() throws Exception {
         Ended answered = run("kubectl_complete-siaga", "swi");
 

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,11 @@ class PluginIT {
     private static Path manifest;
     private static Path archive;
 
+    /** In the place of a native executable: it shows with which words it is started. */
+    private static final String ECHO = "/bin/echo";
+
+    private static final String ARCH = System.getProperty("os.arch").replace("aarch64", "arm64");
+
     private record Ended(int code, String output) {}
 
     @BeforeAll
@@ -35,14 +41,18 @@ class PluginIT {
 
     @Test
     void krew_finds_the_manifest_valid() throws Exception {
+        assertValid(manifest);
+    }
+
+    private static void assertValid(Path offers) throws Exception {
         Ended judged =
-                run("krew", packaging("validate-krew-manifest"), "-manifest", manifest.toString(), "-skip-install");
+                run("krew", packaging("validate-krew-manifest"), "-manifest", offers.toString(), "-skip-install");
         assertEquals(0, judged.code(), judged.output());
     }
 
     @Test
     void krew_installs_the_archive_and_kubectl_starts_it() throws Exception {
-        Ended installed = krew("krew", archive);
+        Ended installed = krew("krew", manifest, archive);
         assertEquals(0, installed.code(), installed.output());
 
         Ended help = run("krew", Tools.installed().kubectl().toString(), "siaga", "--help");
@@ -53,6 +63,28 @@ class PluginIT {
     }
 
     @Test
+    void krew_installs_the_native_executable_where_there_is_one_and_no_java_is_asked_for() throws Exception {
+        Path release = folder.resolve("release");
+        made(release, "amd64=" + ECHO, "arm64=" + ECHO);
+        Path offers = release.resolve("siaga.yaml");
+        assertValid(offers);
+
+        Ended installed =
+                krew("native", offers, release.resolve("kubectl-siaga-%s-linux-%s.tar.gz".formatted(VERSION, ARCH)));
+        assertEquals(0, installed.code(), installed.output());
+        Ended started = run("native", Tools.installed().kubectl().toString(), "siaga", "status", "two  words");
+
+        assertTrue(started.output().matches("(-[XD]\\S+ )+status two  words\n"), started.output());
+    }
+
+    @Test
+    void an_executable_that_is_missing_is_named() throws Exception {
+        Ended refused = run("krew", "tools/plugin", VERSION, "1", folder + "/missing", "amd64=target/none");
+
+        assertEquals(new Ended(1, "tools/plugin: no native executable at target/none: run 'make native'\n"), refused);
+    }
+
+    @Test
     void krew_refuses_another_archive_than_the_released_one() throws Exception {
         Path other = folder.resolve("other/kubectl-siaga.tar.gz");
         Files.createDirectories(other.getParent());
@@ -60,7 +92,7 @@ class PluginIT {
         bytes[bytes.length - 1] ^= 1;
         Files.write(other, bytes);
 
-        Ended refused = krew("other", other);
+        Ended refused = krew("other", manifest, other);
 
         assertNotEquals(0, refused.code());
         assertTrue(refused.output().contains("checksum does not match"), refused.output());
@@ -73,17 +105,18 @@ class PluginIT {
         assertEquals(-1, Files.mismatch(archive, again.resolve(archive.getFileName())));
     }
 
-    private static void made(Path into) throws Exception {
-        Ended made = run("krew", "tools/plugin", VERSION, "1763769600", into.toString());
+    private static void made(Path into, String... executables) throws Exception {
+        Stream<String> command = Stream.of("tools/plugin", VERSION, "1763769600", into.toString());
+        Ended made = run("krew", Stream.concat(command, Stream.of(executables)).toArray(String[]::new));
         assertEquals(0, made.code(), made.output());
     }
 
-    private static Ended krew(String home, Path archive) throws Exception {
+    private static Ended krew(String home, Path offers, Path archive) throws Exception {
         return run(
                 home,
                 packaging("krew"),
                 "install",
-                "--manifest=" + manifest,
+                "--manifest=" + offers,
                 "--archive=" + archive,
                 "--no-update-index=true");
     }
