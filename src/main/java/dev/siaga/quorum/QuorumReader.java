@@ -9,6 +9,7 @@ import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Turnstile;
 import dev.siaga.rules.words.Shorter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Inject;
@@ -52,6 +53,10 @@ public class QuorumReader {
     private final Lock readingAll = new ReentrantLock(true);
 
     private final AtomicLong readsBegun = new AtomicLong();
+    private final Turnstile alone = new Turnstile(16, Duration.ofSeconds(1));
+    /** Whether one request has read all estates last time. */
+    private volatile boolean heardTogether;
+
     private int silentLooks;
     private long silentSince;
     private Duration apart = SHORTEST_APART;
@@ -96,9 +101,9 @@ public class QuorumReader {
             return;
         }
         List<List<EstateRuntime>> batches = parts.batches(all);
-        boolean heard = batches.size() == 1 || parts.refused() > 0 || clock.nanoTime() - apartSince < apart.toNanos()
-                ? readApart(batches)
-                : readTogether(all);
+        boolean byParts = batches.size() == 1 || parts.refused() > 0 || clock.nanoTime() - apartSince < apart.toNanos();
+        boolean heard = byParts ? readApart(batches) : readTogether(all);
+        heardTogether = heard && !byParts;
         if (heard) {
             silentLooks = 0;
         } else if (silentLooks++ == 0) {
@@ -192,14 +197,17 @@ public class QuorumReader {
 
     /**
      * The same for a renewal that went by an old reading. That happens to all estates together, when another replica
-     * renews too or the quorum was slow. So many share one request.
+     * renews too or the quorum was slow. So many share one request, unless the quorum answers and that request fails.
      */
     public void catchUp(EstateRuntime estate) {
-        if (estates.crowd().many()) {
+        boolean many = estates.crowd().many();
+        boolean answers = estate.sight().tookWriteSince(clock.nanoTime() - PATIENCE.toNanos());
+        if (many && (heardTogether || !answers)) {
             long before = readsBegun.get();
             readAllUnless(() -> readsBegun.get() != before);
-        } else {
-            refresh(estate);
+        }
+        if (!many || answers && !heardTogether) {
+            alone.run(() -> refresh(estate));
         }
     }
 

@@ -41,6 +41,20 @@ class ManyEstatesTest extends ReadEstates {
     }
 
     @Test
+    void a_renewal_reads_its_own_estate_if_all_together_are_too_much() {
+        EstateRuntime estate = estate(0);
+        quorum.put(estate.key().epochKey(), epoch(JAKARTA, 5));
+        quorum.put(estate(1).key().beaconKey("surabaya"), "x".repeat(ShortAnswers.LONGEST));
+        looks(1);
+        quorum.asked = 0;
+
+        reader.catchUp(estate);
+
+        assertEquals(1, quorum.asked);
+        assertEquals(5, heard(estate).epoch().orElseThrow().epoch());
+    }
+
+    @Test
     void renewals_that_went_by_an_old_reading_share_one_that_begins_after_them() throws InterruptedException {
         List<Thread> renewals = new ArrayList<>();
         quorum.asked = 0;
