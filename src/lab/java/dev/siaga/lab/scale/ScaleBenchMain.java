@@ -121,7 +121,14 @@ public final class ScaleBenchMain {
     }
 
     /** What was seen while nothing happened. */
-    private record Rest(List<PermitWatch.Renewal> renewals, ScaleMeters.Rates rates, Usage operator, int lateBeacons) {}
+    private record Rest(List<PermitWatch.Renewal> renewals, ScaleMeters.Rates rates, Usage operator, int lateBeacons) {
+        long renewed() {
+            return renewals.stream()
+                    .map(PermitWatch.Renewal::namespace)
+                    .distinct()
+                    .count();
+        }
+    }
 
     private Rest rest() throws Exception {
         progress.say(
@@ -144,8 +151,7 @@ public final class ScaleBenchMain {
                 .map(gap -> gap.compareTo(RENEW_EVERY) < 0 ? Duration.ZERO : gap.minus(RENEW_EVERY))
                 .toList();
         var delays = renewals.stream().map(PermitWatch.Renewal::delay).sorted().toList();
-        var renewed =
-                renewals.stream().map(PermitWatch.Renewal::namespace).distinct().count();
+        var renewed = rest.renewed();
         return new Verdict("scale-steady")
                 .tell("estates", "estates", city.size())
                 .tell("renewals of permits", "renewals", renewals.size())
@@ -172,21 +178,23 @@ public final class ScaleBenchMain {
 
     private Verdict cost(Rest rest) throws IOException {
         var rates = rest.rates();
+        // One that isn't guarded costs much less.
+        var guarded = Math.max(1, rest.renewed());
         return new Verdict("scale-cost")
-                .tell("estates", "estates", city.size())
+                .tell("estates whose permit was renewed", "renewed", rest.renewed())
                 .tell("operator: cores", "operator_cores", hundredths(rates.operatorCores()))
                 .expect(
                         "operator: thousandths of a core for each estate",
                         "estate_millicores",
-                        hundredths(rates.operatorCores() * 1000 / city.size()),
+                        hundredths(rates.operatorCores() * 1000 / guarded),
                         "at most " + MOST_MILLICORES,
-                        rates.operatorCores() * 1000 <= MOST_MILLICORES * city.size())
+                        rates.operatorCores() * 1000 <= MOST_MILLICORES * guarded)
                 .expect(
                         "requests for each estate, a second",
                         "estate_requests_per_s",
-                        hundredths(rates.requests() / city.size()),
+                        hundredths(rates.requests() / guarded),
                         "at most " + MOST_REQUESTS,
-                        rates.requests() <= MOST_REQUESTS * city.size())
+                        rates.requests() <= MOST_REQUESTS * guarded)
                 .tell("operator: resident, MiB", "operator_mib", rest.operator().residentMebibytes())
                 .tell(
                         "operator: resident at most, MiB",
