@@ -8,12 +8,12 @@ import io.quarkus.runtime.annotations.QuarkusMain;
 @QuarkusMain
 public final class Main {
     /**
-     * The threads that carry all virtual ones. By default there is one for each processor. With one or two, a renewal
-     * waits for whatever runs before it. With many, waking each other takes a tenth of the operator's time.
+     * The threads that carry all virtual ones. There are no more of them than processors by default, and on a busy machine they would get no more of it than two of the hundred threads
+     * that write statuses: renewals and questions to the quorum would come too late.
      */
     private static final String CARRIERS = "jdk.virtualThreadScheduler.parallelism";
 
-    private static final String ENOUGH = "4";
+    private static final String ENOUGH = "16";
 
     /**
      * How often a key store hashes the password that protects its private key: ten thousand times by default, which took a tenth of the operator's start and of its time at rest. Siaga's
