@@ -5,8 +5,10 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
@@ -30,12 +33,16 @@ public class Announcer {
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
 
     private static final int WAITING = 1000;
+    /** Leaves room for a suffix in the 253 characters of a name. */
+    private static final int OF_THE_NAME = 200;
+
     private static final Duration AGAIN = Duration.ofSeconds(10);
     /** The API server itself keeps Events no longer. */
     private static final Duration OF_INTEREST = Duration.ofHours(1);
 
     private final AtOnce api;
     private final Optional<Refusals> refusals;
+    private final Duration again;
     private final Executor turns = new ThreadPoolExecutor(
             1,
             1,
@@ -47,14 +54,15 @@ public class Announcer {
 
     @Inject
     Announcer(KubernetesClient client, Refusals refusals) {
-        this(client, Optional.of(refusals));
+        this(client, Optional.of(refusals), AGAIN);
     }
 
     public Announcer(KubernetesClient client) {
-        this(client, Optional.empty());
+        this(client, Optional.empty(), AGAIN);
     }
 
-    private Announcer(KubernetesClient client, Optional<Refusals> refusals) {
+    Announcer(KubernetesClient client, Optional<Refusals> refusals, Duration again) {
+        this.again = again;
         this.api = new AtOnce(client);
         this.refusals = refusals;
     }
@@ -89,23 +97,41 @@ public class Announcer {
     private void write(Whose about, Event event, Instant until) {
         RightOfWay.OF_RENEWALS.give();
         try {
-            api.client().v1().events().resource(event).create();
+            create(event);
             refusals.ifPresent(known -> known.taken(about, ITS_EVENTS));
         } catch (RuntimeException e) {
             LOG.debugf("event reason=%s not written: %s", event.getReason(), e.getMessage());
             refusals.ifPresent(known -> known.refused(about, ITS_EVENTS, e));
             if (Instant.now().isBefore(until)) {
-                CompletableFuture.delayedExecutor(AGAIN.toSeconds(), TimeUnit.SECONDS, turns)
+                CompletableFuture.delayedExecutor(again.toMillis(), TimeUnit.MILLISECONDS, turns)
                         .execute(() -> write(about, event, until));
             }
         }
+    }
+
+    private void create(Event event) {
+        try {
+            api.client().v1().events().resource(event).create();
+        } catch (KubernetesClientException e) {
+            // A conflict means that an earlier attempt arrived.
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
+    }
+
+    /** The API server would give each attempt another name, and so keep an Event twice whose answer got lost. */
+    private static String nameOfEventAbout(HasMetadata about) {
+        String name = about.getMetadata().getName();
+        String start = name.substring(0, Math.min(name.length(), OF_THE_NAME)).replaceAll("[-.]+$", "");
+        return start + "." + Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
 
     private static Event event(HasMetadata about, String type, String reason, String message) {
         String now = SECONDS.format(Instant.now());
         return new EventBuilder()
                 .withNewMetadata()
-                .withGenerateName(about.getMetadata().getName() + ".")
+                .withName(nameOfEventAbout(about))
                 .withNamespace(about.getMetadata().getNamespace())
                 .endMetadata()
                 .withType(type)
