@@ -12,7 +12,9 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.lab.SecretRole;
+import dev.siaga.rules.failover.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
@@ -29,8 +31,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The estate of {@code config/samples}, in a namespace of its own, with the lab's shorter times. */
 public record SampleEstate(KubernetesClient admin, String namespace) {
@@ -55,6 +60,24 @@ public record SampleEstate(KubernetesClient admin, String namespace) {
 
     public EstateKey key() {
         return new EstateKey(namespace, "orders");
+    }
+
+    Optional<Event> event(String reason) {
+        return events().filter(event -> event.getReason().equals(reason)).findFirst();
+    }
+
+    /** The reasons of the decisions that Events tell of, the oldest first. */
+    List<String> decisionsTold() {
+        List<String> reasons = Stream.of(Reason.values()).map(Reason::word).toList();
+        return events().sorted(Comparator.comparingLong(
+                        event -> Long.parseLong(event.getMetadata().getResourceVersion())))
+                .map(Event::getReason)
+                .filter(reasons::contains)
+                .toList();
+    }
+
+    private Stream<Event> events() {
+        return admin.v1().events().inNamespace(namespace).list().getItems().stream();
     }
 
     /** Creates those of the sample's documents. */
