@@ -37,7 +37,9 @@ public class Takeover {
                 .filter(estate -> !estate.stopped() && !renewed(estate) && mayRun(estate) && runs(estate))
                 .map(EstateRuntime::key)
                 .findFirst();
-        done = awaited.isEmpty();
+        if (awaited.isEmpty()) {
+            done = true;
+        }
         return awaited;
     }
 
