@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 class NoMoveIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
     private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final String LEASE_OF_USERS = "{\"lease\": %s}".formatted(Policies.LEASE_OF_USERS);
     private static final String SHORT_LEASE = "{\"lease\": {\"duration\": \"8s\", \"renewEvery\": \"2s\"}}";
 
     @Override
@@ -45,7 +46,7 @@ class NoMoveIT extends FaultScenario {
     @Fault("operator-restarted")
     void restarting_or_crashing_the_operator_moves_nothing() {
         // Two JVMs start here on the processors of all cities, which may cost a lease of 8 s; users have this one.
-        running().policies().change("{\"spec\": {\"lease\": %s}}".formatted(Policies.LEASE_OF_USERS));
+        patchPolicy(LEASE_OF_USERS);
         var primary = running().estate().primary().orElseThrow();
         var epoch = running().policies().epoch();
         var handovers = running().judges().probe().handovers().size();
@@ -70,7 +71,7 @@ class NoMoveIT extends FaultScenario {
     @Order(2)
     @Fault("upgrade-without-quorum")
     void an_upgrade_whose_replica_cannot_reach_the_quorum_ends_no_other() {
-        patchPolicy("{\"lease\": %s}".formatted(Policies.LEASE_OF_USERS));
+        patchPolicy(LEASE_OF_USERS);
         List<String> before = lab().operator(old().name()).pods();
 
         setQuorum("{\"name\": \"SIAGA_QUORUM_ENDPOINTS\", \"value\": \"https://127.0.0.1:1\"}");
