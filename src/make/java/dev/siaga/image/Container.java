@@ -1,5 +1,6 @@
 package dev.siaga.image;
 
+import dev.siaga.lab.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -14,14 +15,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A process in an image's own root: read-only, as the image's user, without a way to more rights, with the mounts that its Deployment asks for. Its network is
  * that of whoever starts it. To be started in a sandbox, which makes the mounts possible and takes them away.
  */
 final class Container implements AutoCloseable {
-    private static final Duration GRACE = Duration.ofSeconds(60);
+    /** A JVM that was recorded makes its cache before it ends. */
+    private static final Duration GRACE = Duration.ofSeconds(120);
+
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(PATIENCE).build();
@@ -109,11 +111,9 @@ final class Container implements AutoCloseable {
     }
 
     /** Asks it to end, waits for that, and returns its exit code. */
-    int stop() throws InterruptedException {
+    int stop() {
         process.destroy();
-        if (!process.waitFor(GRACE.toSeconds(), TimeUnit.SECONDS)) {
-            throw new IllegalStateException("it doesn't end");
-        }
+        Patience.until("its end after a SIGTERM", GRACE, () -> !process.isAlive());
         return process.exitValue();
     }
 

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +35,7 @@ class UnfinishedStartIT {
 
             operator.destroy();
 
-            assertTrue(operator.waitFor(10, TimeUnit.SECONDS), "it lives on");
+            Patience.until("its end", Duration.ofSeconds(10), () -> !operator.isAlive());
             assertEquals(ENDED_BY_SIGTERM, operator.exitValue());
         } finally {
             operator.destroyForcibly();

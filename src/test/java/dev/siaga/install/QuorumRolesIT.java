@@ -24,6 +24,7 @@ import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Command;
+import dev.siaga.lab.Patience;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.quorum.QuorumParser;
 import dev.siaga.quorum.QuorumReader;
@@ -205,7 +206,8 @@ class QuorumRolesIT {
         ShippedQuorum.running().beginAnew();
         giveRoles();
 
-        await().atMost(Duration.ofSeconds(10)).until(() -> late.range("/siaga/", WITHIN) instanceof Answered);
+        Patience.until(
+                "its new login", Duration.ofSeconds(10), () -> late.range("/siaga/", WITHIN) instanceof Answered);
     }
 
     @Test

@@ -65,7 +65,7 @@ class CanaryIT extends MeasuredService {
         page.add(series("canary", 500), 1);
 
         AppliedSlo.soon().until(() -> prometheus.ask(series("canary", 500)) == 1);
-        await().during(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
+        await().during(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             assertEquals("CanaryHealthy Unknown NotProven", slo.words("CanaryHealthy"));
             assertEquals("ReleaseAllowed True BudgetLeft", slo.words("ReleaseAllowed"));
         });

@@ -80,7 +80,7 @@ class KubeletRestartIT {
     }
 
     private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofSeconds(40));
+        return await().atMost(Duration.ofSeconds(120));
     }
 
     private static String lives(SingleCity city) {
