@@ -133,6 +133,44 @@ class NoMoveIT extends FaultScenario {
 
     @Test
     @Order(3)
+    @Fault("two-operators-lead")
+    void replicas_that_both_believe_they_lead_move_nothing_even_during_an_upgrade() {
+        patchPolicy(LEASE_OF_USERS);
+        await("both replicas to have led for a while")
+                .pollInterval(Duration.ofSeconds(1))
+                .during(Duration.ofSeconds(12))
+                .atMost(PATIENCE)
+                .until(this::dethrone);
+        running().until("both replicas again", PATIENCE, () -> OperatorInstall.isWhole(lab(), old()));
+        assertNothingMoved();
+
+        lab().operator(old().name()).restart();
+        dethrone();
+        running().until("the upgrade to end", PATIENCE, () -> dethrone() && OperatorInstall.isWhole(lab(), old()));
+        awaitNothingMovesFor(Duration.ofSeconds(10));
+        assertUnnoticed();
+        tell("two-operators-lead");
+        running().until("both replicas again", PATIENCE, () -> OperatorInstall.isWhole(lab(), old()));
+        patchPolicy(SHORT_LEASE);
+    }
+
+    /**
+     * Without the Lease any replica takes the lead, while the old leader still believes that it has it. That one then
+     * starts anew. So this spares the only replica that is ready: nobody would renew the permit.
+     */
+    private boolean dethrone() {
+        if (replicas(true).count() > 1) {
+            client(old())
+                    .leases()
+                    .inNamespace("siaga-system")
+                    .withName("siaga-leader")
+                    .delete();
+        }
+        return true;
+    }
+
+    @Test
+    @Order(4)
     @Fault("incident-adopted")
     void an_open_incident_of_a_city_that_loses_power_goes_on_in_the_primary_city() {
         var home = others().getLast();

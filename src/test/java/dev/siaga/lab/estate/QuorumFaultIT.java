@@ -17,11 +17,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Faults of what decides: the quorum's members and its data, the policy itself, and who of a city's replicas leads. */
+/** Faults of what decides: the quorum's members and its data, and the policy itself. */
 @Tag("slow")
 class QuorumFaultIT extends FaultScenario {
     private static final String MEMBER = "quorum";
-    private static final String OPERATOR_NAMESPACE = "siaga-system";
 
     @Override
     int operators() {
@@ -112,26 +111,6 @@ class QuorumFaultIT extends FaultScenario {
 
     @Test
     @Order(5)
-    @Fault("two-operators-lead")
-    void replicas_that_both_believe_they_lead_move_nothing_even_during_an_upgrade() {
-        await("both replicas to have led for a while")
-                .pollInterval(Duration.ofSeconds(1))
-                .during(Duration.ofSeconds(12))
-                .atMost(PATIENCE)
-                .until(this::dethrone);
-        running().until("both replicas again", PATIENCE, () -> OperatorInstall.isWhole(lab(), old()));
-        assertNothingMoved();
-
-        lab().operator(old().name()).restart();
-        dethrone();
-        running().until("the upgrade to end", PATIENCE, () -> dethrone() && OperatorInstall.isWhole(lab(), old()));
-        awaitNothingMovesFor(Duration.ofSeconds(10));
-        assertUnnoticed();
-        tell("two-operators-lead");
-    }
-
-    @Test
-    @Order(6)
     @Fault("quorum-member-replaced")
     void a_quorum_member_that_lost_its_data_is_replaced_and_counts_again() {
         var lost = old().name();
@@ -151,7 +130,7 @@ class QuorumFaultIT extends FaultScenario {
     }
 
     @Test
-    @Order(7)
+    @Order(6)
     @Fault("quorum-restored")
     void a_quorum_set_back_to_an_old_snapshot_promotes_nobody_and_the_last_holder_goes_on() {
         var snapshot = lab().quorum().snapshot(old().name());
@@ -194,17 +173,6 @@ class QuorumFaultIT extends FaultScenario {
                 .filter(line -> line.contains(" " + city + ","))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /** Deletes the record of who leads: the other replica may take it while the one that led goes on for some seconds. */
-    private boolean dethrone() {
-        lab().city(old().name())
-                .client()
-                .leases()
-                .inNamespace(OPERATOR_NAMESPACE)
-                .withName("siaga-leader")
-                .delete();
-        return true;
     }
 
     private City quorumLeader() throws IOException {
