@@ -9,7 +9,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,10 +20,8 @@ final class Desk {
     private Desk() {}
 
     /** A bash in a folder that looks as it does after the clone. The manifests are copies, for the reader to edit. */
-    static Shell open(Path run, Map<String, String> more) throws IOException {
-        Map<String, String> environment = new HashMap<>(environment(run));
-        environment.putAll(more);
-        return Shell.open(clone(run), environment);
+    static Shell open(Path run) throws IOException {
+        return Shell.open(clone(run), environment(run));
     }
 
     private static Path clone(Path run) throws IOException {
@@ -59,6 +56,9 @@ final class Desk {
                 Command.attempt(List.of("env", "KUBECONFIG=" + each, kubectl, "config", "view", "--flatten"));
         Path kubeconfig = Files.writeString(run.resolve("kubeconfig"), whole.output() + "\n");
         return Map.of(
+                // Everything is built. Another build would change the classes of the tests that come later.
+                "MAKEFLAGS",
+                "MVN=true",
                 "KUBECONFIG",
                 kubeconfig.toString(),
                 "JAVA_HOME",

@@ -67,8 +67,6 @@ class NewUserIT {
             new InPlace("git clone", "this working copy is what is tested", _ -> {}),
             new InPlace("skopeo copy", "the lab has no registry", this::unpack));
 
-    private static final Map<String, String> WITHOUT_MAVEN = Map.of("MAKEFLAGS", "MVN=true");
-
     private final Path run = Tools.repository().resolve("target/lab/new-user");
     private final Instant begun = Instant.now();
     private Lab lab;
@@ -81,7 +79,7 @@ class NewUserIT {
         Files.write(
                 run.resolve("records"), City.ALL.stream().map(NewUserIT::record).toList());
         try (Lab started = Lab.start(run, images, Progress.printing());
-                Shell opened = Desk.open(run, WITHOUT_MAVEN)) {
+                Shell opened = Desk.open(run)) {
             lab = started;
             shell = opened;
             try {

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +53,7 @@ class TutorialIT {
     @Test
     void every_command_of_the_tutorial_does_what_it_says() throws Exception {
         try (Lab lab = Lab.start(run, LabImages.write(run), Progress.printing());
-                Shell shell = Desk.open(run, Map.of())) {
+                Shell shell = Desk.open(run)) {
             Manner manner = Manner.ONCE;
             for (Page.Element element : TUTORIAL.elements()) {
                 switch (element) {
