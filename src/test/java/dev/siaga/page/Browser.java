@@ -164,10 +164,12 @@ public final class Browser implements AutoCloseable {
     }
 
     /** No finding that keeps somebody out; the picture is kept either way. */
+    @SuppressWarnings("deprecation")
     public void everybodyCanUse(String name) {
         picture(name);
         assertFalse(text("body").contains("NOT_FOUND"), "what a template could not say");
-        List<Rule> found = new AxeBuilder().analyze(driver).getViolations();
+        // Otherwise axe opens a second window, and gives it one second to load. It needs that only for frames.
+        List<Rule> found = new AxeBuilder().setLegacyMode(true).analyze(driver).getViolations();
         List<String> grave = found.stream()
                 .filter(rule -> GRAVE.contains(rule.getImpact()))
                 .map(rule -> rule.getId() + ": " + rule.getNodes())
