@@ -27,7 +27,7 @@ import org.jboss.logging.Logger;
  */
 @Singleton
 public class Announcer {
-    private static final String ITS_EVENTS = "its Events";
+    static final String ITS_EVENTS = "its Events";
     private static final Logger LOG = Logger.getLogger(Announcer.class);
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss'Z'").withZone(ZoneOffset.UTC);

@@ -30,9 +30,11 @@ final class Container implements AutoCloseable {
 
     private final Process process;
     private final long begun;
+    private final Path log;
 
-    private Container(Process process, long begun) {
+    private Container(Process process, long begun, Path log) {
         this.process = process;
+        this.log = log;
         this.begun = begun;
     }
 
@@ -44,7 +46,7 @@ final class Container implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         long begun = System.nanoTime();
-        return new Container(builder.start(), begun);
+        return new Container(builder.start(), begun, log);
     }
 
     /** Ends by becoming the program, so that the process that is started here is the one that runs in there. */
@@ -113,7 +115,7 @@ final class Container implements AutoCloseable {
     /** Asks it to end, waits for that, and returns its exit code. */
     int stop() {
         process.destroy();
-        Patience.until("its end after a SIGTERM", GRACE, () -> !process.isAlive());
+        Patience.until("its end after a SIGTERM", GRACE, () -> !process.isAlive(), () -> ": see " + log);
         return process.exitValue();
     }
 

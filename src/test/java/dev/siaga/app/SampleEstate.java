@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
@@ -41,7 +38,6 @@ import java.util.stream.Stream;
 public record SampleEstate(KubernetesClient admin, String namespace) {
     private static final Path FILE = Path.of("config/samples/estate.yaml");
     private static final Duration SOON = Duration.ofSeconds(90);
-    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(5);
 
     public static SampleEstate inNewNamespace(KubernetesClient admin) {
         return inNewNamespace(admin, "estate-");
@@ -158,14 +154,9 @@ public record SampleEstate(KubernetesClient admin, String namespace) {
 
     /** A city's word at the quorum that it holds the epoch and writes. */
     void primary(EtcdClient etcd, long epoch, String city) {
-        write(etcd, key().beaconKey(city), beacon(city, "PRIMARY"));
-        write(etcd, key().epochKey(), epoch(epoch, city));
-        write(etcd, key().holderKey(), "{\"city\":\"%s\",\"epoch\":%d}".formatted(city, epoch));
-    }
-
-    private static void write(EtcdClient etcd, String key, String value) {
-        Txn put = Txn.always(new Operation.Put(key, value, 0));
-        await().atMost(SOON).until(() -> etcd.txn(put, ANSWERED_WITHIN) instanceof QuorumAnswer.Answered);
+        var quorum = new SampleQuorum(etcd, this);
+        quorum.put(key().beaconKey(city), beacon(city, "PRIMARY"));
+        quorum.holder(epoch, city);
     }
 
     /** As a city's operator writes it to the quorum. */

@@ -39,7 +39,7 @@ class AnnouncerTest {
         String name = nameSent();
         assertNotNull(name);
         assertEquals(name, nameSent());
-        await().until(() -> !refusals.refusedWithin(Whose.of(policy), "its Events", Duration.ofHours(1)));
+        await().until(() -> !refusals.refusedWithin(Whose.of(policy), Announcer.ITS_EVENTS, Duration.ofHours(1)));
     }
 
     @Test

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Installs Siaga in every city the way a user does: the manifests of {@code config/}, then the estate's. */
 public final class OperatorInstall {
-    private static final String NAMESPACE = "siaga-system";
+    static final String NAMESPACE = "siaga-system";
     static final String POLICY_NAME = "orders/orders";
     private static final Template OPERATOR = Template.read("src/test/resources/lab/siaga/city.yaml");
     private static final Template POLICY = Template.read("src/test/resources/lab/siaga/policy.yaml");

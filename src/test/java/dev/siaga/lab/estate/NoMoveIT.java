@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,8 +29,6 @@ import org.junit.jupiter.api.Test;
 class NoMoveIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final String LEASE_OF_USERS = "{\"lease\": %s}".formatted(Policies.LEASE_OF_USERS);
-    private static final String SHORT_LEASE = "{\"lease\": {\"duration\": \"8s\", \"renewEvery\": \"2s\"}}";
 
     @Override
     Duration toHeal() {
@@ -41,12 +40,16 @@ class NoMoveIT extends FaultScenario {
         return 2;
     }
 
+    /** Two JVMs start here on the processors of all cities, which may cost the lab's short lease. */
+    @BeforeEach
+    void withTheLeaseOfUsers() {
+        patchPolicy("{\"lease\": %s}".formatted(Policies.LEASE_OF_USERS));
+    }
+
     @Test
     @Order(1)
     @Fault("operator-restarted")
     void restarting_or_crashing_the_operator_moves_nothing() {
-        // Two JVMs start here on the processors of all cities, which may cost a lease of 8 s; users have this one.
-        patchPolicy(LEASE_OF_USERS);
         var primary = running().estate().primary().orElseThrow();
         var epoch = running().policies().epoch();
         var handovers = running().judges().probe().handovers().size();
@@ -64,14 +67,12 @@ class NoMoveIT extends FaultScenario {
                 running().judges().journal(old()).since(begun()).longestOutage().compareTo(Duration.ofSeconds(3)) < 0,
                 "the writer noticed");
         running().judges().tell("operator-restarted");
-        patchPolicy(SHORT_LEASE);
     }
 
     @Test
     @Order(2)
     @Fault("upgrade-without-quorum")
     void an_upgrade_whose_replica_cannot_reach_the_quorum_ends_no_other() {
-        patchPolicy(LEASE_OF_USERS);
         List<String> before = lab().operator(old().name()).pods();
 
         setQuorum("{\"name\": \"SIAGA_QUORUM_ENDPOINTS\", \"value\": \"https://127.0.0.1:1\"}");
@@ -87,21 +88,20 @@ class NoMoveIT extends FaultScenario {
 
         assertEquals(epochBefore(), running().policies().epoch(), running().policies()::summary);
         running().judges().tell("upgrade-without-quorum");
-        patchPolicy(SHORT_LEASE);
     }
 
     private void setQuorum(String variable) {
         client(old())
                 .apps()
                 .deployments()
-                .inNamespace("siaga-system")
+                .inNamespace(OperatorInstall.NAMESPACE)
                 .withName("siaga")
                 .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), """
                         {"spec": {"template": {"spec": {"containers": [{"name": "operator", "env": [%s]}]}}}}""".formatted(variable));
     }
 
     private Stream<Pod> replicas(boolean ready) {
-        return client(old()).pods().inNamespace("siaga-system").list().getItems().stream()
+        return client(old()).pods().inNamespace(OperatorInstall.NAMESPACE).list().getItems().stream()
                 .filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod) == ready);
     }
 
@@ -135,7 +135,6 @@ class NoMoveIT extends FaultScenario {
     @Order(3)
     @Fault("two-operators-lead")
     void replicas_that_both_believe_they_lead_move_nothing_even_during_an_upgrade() {
-        patchPolicy(LEASE_OF_USERS);
         await("both replicas to have led for a while")
                 .pollInterval(Duration.ofSeconds(1))
                 .during(Duration.ofSeconds(12))
@@ -151,7 +150,6 @@ class NoMoveIT extends FaultScenario {
         assertUnnoticed();
         tell("two-operators-lead");
         running().until("both replicas again", PATIENCE, () -> OperatorInstall.isWhole(lab(), old()));
-        patchPolicy(SHORT_LEASE);
     }
 
     /**
@@ -162,7 +160,7 @@ class NoMoveIT extends FaultScenario {
         if (replicas(true).count() > 1) {
             client(old())
                     .leases()
-                    .inNamespace("siaga-system")
+                    .inNamespace(OperatorInstall.NAMESPACE)
                     .withName("siaga-leader")
                     .delete();
         }
