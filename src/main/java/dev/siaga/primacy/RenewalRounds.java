@@ -4,6 +4,7 @@ import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Chores;
+import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.RightOfWay;
 import dev.siaga.quorum.Sessions;
@@ -20,13 +21,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** When what is renewed: first the session that all estates with leases of one length share, then each of them. */
 final class RenewalRounds {
-    /** Who holds none only tells others of itself. */
-    private static final Comparator<EstateRuntime> PERMITS_FIRST = Comparator.comparing(estate -> !permitted(estate));
-
     private final Sessions sessions;
     private final PrimacyKeeper keeper;
     private final Refusals refusals;
@@ -53,20 +52,24 @@ final class RenewalRounds {
                     .min(Comparator.naturalOrder())
                     .orElseThrow();
             Timing timing = members.getFirst().estate().timing();
-            long now = members.getFirst().clock().nanoTime();
+            OperatorClock clock = members.getFirst().clock();
+            long now = clock.nanoTime();
             if (now - renewedAt.getOrDefault(lease, now - every.toNanos()) >= every.toNanos()) {
                 renewedAt.put(lease, now);
                 // The session is renewed also when no estate is due: the next permit is counted from it.
+                List<EstateRuntime> due = members.stream()
+                        .filter(estate -> permitted(estate) || estate.looks().renewalDue(lease))
+                        .toList();
                 renew(
                         crowd,
-                        timing,
-                        members.stream()
-                                .filter(estate ->
-                                        permitted(estate) || estate.looks().renewalDue(lease))
-                                .sorted(PERMITS_FIRST)
-                                .toList());
+                        lease,
+                        due,
+                        () -> session(timing, due)
+                                .map(proof -> crowd.many() ? fresh(proof, clock.nanoTime(), timing, due) : proof));
             } else if (members.stream().anyMatch(this::isNew)) {
-                renew(crowd, timing, members.stream().filter(this::isNew).toList());
+                List<EstateRuntime> arrived =
+                        members.stream().filter(this::isNew).toList();
+                renew(crowd, lease, arrived, () -> session(timing, arrived));
             }
         });
     }
@@ -85,24 +88,36 @@ final class RenewalRounds {
                 && estate.looks().lookedWithin(estate.estate().timing().permit());
     }
 
-    private void renew(Crowd crowd, Timing timing, List<EstateRuntime> members) {
+    private void renew(
+            Crowd crowd, Duration lease, List<EstateRuntime> members, Supplier<Optional<Sessions.Proof>> proof) {
         members.stream().filter(this::isNew).forEach(begun::add);
-        Duration lease = timing.lease();
         // Once the session has ended there is nothing left to save, and much to tell.
         Executor ahead =
                 crowd.many() && sessions.current(lease).isPresent() ? RightOfWay.OF_RENEWALS::take : Runnable::run;
-        ahead.execute(() -> session(lease, timing, members)
+        ahead.execute(() -> proof.get()
                 .ifPresentOrElse(
-                        session -> members.forEach(estate -> renew(estate, session, ahead)),
+                        session -> RenewalOrder.of(members).forEach(estate -> renew(estate, session, ahead)),
                         () -> sessions.refusal(lease)
                                 .ifPresent(why -> members.forEach(estate -> keeper.unproven(estate, why)))));
     }
 
+    /**
+     * Permits are counted from when the session's renewal was sent. After an election at the quorum that is seconds ago,
+     * and a round of many takes seconds more: asking once more is cheaper than a second round.
+     */
+    private Sessions.Proof fresh(Sessions.Proof proof, long now, Timing timing, List<EstateRuntime> members) {
+        if (now - proof.sentNanos() < timing.renewEvery().dividedBy(2).toNanos()) {
+            return proof;
+        }
+        renewedAt.put(timing.lease(), now);
+        return session(timing, members).orElse(proof);
+    }
+
     /** All that have leases of one length share it; estates with another go on whatever becomes of it. */
-    private Optional<Sessions.Proof> session(Duration lease, Timing timing, List<EstateRuntime> members) {
+    private Optional<Sessions.Proof> session(Timing timing, List<EstateRuntime> members) {
         String session = "the session at the quorum";
         try {
-            Optional<Sessions.Proof> proof = sessions.renew(lease, timing.margin());
+            Optional<Sessions.Proof> proof = sessions.renew(timing.lease(), timing.margin());
             members.forEach(estate -> refusals.taken(estate.key().whose(), session));
             return proof;
         } catch (RuntimeException e) {

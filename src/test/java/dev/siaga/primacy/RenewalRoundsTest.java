@@ -1,5 +1,6 @@
 package dev.siaga.primacy;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.estate.EstateRuntime;
@@ -10,8 +11,12 @@ import dev.siaga.quorum.Sessions;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
 class RenewalRoundsTest {
@@ -21,14 +26,25 @@ class RenewalRoundsTest {
         @Override
         public Optional<Proof> renew(Duration length, Duration margin) {
             keptAliveAt.add(clock.now().getEpochSecond());
-            return Optional.empty();
+            var proof = new Proof(7, clock.now(), clock.nanoTime());
+            clock.passes(answeredAfter);
+            answeredAfter = Duration.ZERO;
+            return Optional.of(proof);
         }
     };
+    private final Queue<Long> countedFrom = new ConcurrentLinkedQueue<>();
+    private final PrimacyKeeper keeper = new PrimacyKeeper(null, null, null, null, null) {
+        @Override
+        void renew(EstateRuntime estate, Sessions.Proof session) {
+            countedFrom.add(session.sentAt().getEpochSecond());
+        }
+    };
+    private final RenewalRounds rounds = new RenewalRounds(sessions, keeper, new Refusals(new SimpleMeterRegistry()));
+    private Duration answeredAfter = Duration.ZERO;
 
     /** A first permit is counted from the session's last renewal: after an old one it would end almost at once. */
     @Test
     void the_session_is_renewed_in_time_also_while_all_estates_wait_in_line() {
-        var rounds = new RenewalRounds(sessions, null, new Refusals(new SimpleMeterRegistry()));
         EstateRuntime estate = GivenEstate.at(clock);
         estate.looks().leavesLine(true);
         estate.looks().renewing();
@@ -39,5 +55,28 @@ class RenewalRoundsTest {
         }
 
         assertEquals(List.of(0L, 2L, 4L), keptAliveAt);
+    }
+
+    @Test
+    void after_an_election_the_permits_of_many_are_counted_from_a_new_answer_and_renewed_once() {
+        List<EstateRuntime> many = Collections.nCopies(100, GivenEstate.at(clock));
+        answeredAfter = Duration.ofSeconds(4);
+
+        rounds.turn(many);
+        rounds.turn(many);
+
+        assertEquals(List.of(0L, 4L), keptAliveAt);
+        await().until(() -> !countedFrom.isEmpty());
+        assertEquals(Set.of(4L), Set.copyOf(countedFrom));
+    }
+
+    @Test
+    void few_are_renewed_at_once_also_after_a_late_answer() {
+        answeredAfter = Duration.ofSeconds(4);
+
+        rounds.turn(List.of(GivenEstate.at(clock)));
+
+        assertEquals(List.of(0L), keptAliveAt);
+        await().until(() -> countedFrom.contains(0L));
     }
 }
