@@ -7,6 +7,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
 import dev.siaga.adapter.etcd.Revision;
+import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.OperatorClock;
 import java.time.Duration;
@@ -48,7 +49,12 @@ final class AllDocuments {
     }
 
     /** Brings them up to date. Answers which estates have others than before, by their prefixes. */
-    QuorumAnswer<Set<String>> read() {
+    QuorumAnswer<Set<String>> read(Crowd crowd) {
+        if (at.isEmpty()) {
+            // After a silence all is busy, and the answer is the longest there is. Who gives it up too soon asks again
+            // and again, and leaves no time for permits.
+            return whole(etcd.longRange(EstateKey.ROOT, crowd.stretched(PATIENCE)));
+        }
         Optional<Revision> last = at.filter(_ -> clock.nanoTime() - wholeAt < KNOWN_FOR.toNanos());
         at = Optional.empty();
         if (last.isPresent()) {
@@ -67,11 +73,11 @@ final class AllDocuments {
                 }
             }
         }
-        return readWhole();
+        return whole(etcd.range(EstateKey.ROOT, PATIENCE));
     }
 
-    private QuorumAnswer<Set<String>> readWhole() {
-        return switch (etcd.range(EstateKey.ROOT, PATIENCE)) {
+    private QuorumAnswer<Set<String>> whole(QuorumAnswer<List<KeyValue>> answer) {
+        return switch (answer) {
             case Answered<List<KeyValue>>(List<KeyValue> pairs, Revision revision) -> {
                 Set<String> changed = new HashSet<>(known.keySet()); // of some, nothing may be left
                 known.clear();

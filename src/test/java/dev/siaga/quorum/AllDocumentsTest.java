@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
+import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.OperatorClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class AllDocumentsTest {
     private static final EstateKey ORDERS = new EstateKey("shop", "orders");
     private static final EstateKey USERS = new EstateKey("shop", "users");
+    private static final Crowd FEW = new Crowd(2);
 
     private final ShortAnswers quorum = new ShortAnswers();
     private final AllDocuments documents = new AllDocuments(quorum, OperatorClock.SYSTEM);
@@ -29,7 +32,7 @@ class AllDocumentsTest {
     }
 
     private Object changed() {
-        return assertInstanceOf(Answered.class, documents.read()).value();
+        return assertInstanceOf(Answered.class, documents.read(FEW)).value();
     }
 
     private List<String> told(EstateKey estate) {
@@ -64,10 +67,23 @@ class AllDocumentsTest {
     @Test
     void after_a_silence_everything_is_read_again() {
         quorum.put(USERS.epochKey(), "x".repeat(ShortAnswers.LONGEST + 1));
-        assertInstanceOf(Unavailable.class, documents.read());
+        assertInstanceOf(Unavailable.class, documents.read(FEW));
         quorum.pairs.remove(USERS.epochKey());
 
         assertEquals(Set.of(ORDERS.prefix(), USERS.prefix()), changed());
+    }
+
+    @Test
+    void the_documents_of_many_have_more_time_only_once_the_silence_is_known() {
+        var many = new Crowd(300);
+        quorum.givenForLong = Duration.ZERO;
+        quorum.silent = true;
+        assertInstanceOf(Unavailable.class, documents.read(many));
+        assertEquals(Duration.ZERO, quorum.givenForLong);
+
+        quorum.silent = false;
+        assertInstanceOf(Answered.class, documents.read(many));
+        assertEquals(Duration.ofSeconds(9), quorum.givenForLong);
     }
 
     @Test

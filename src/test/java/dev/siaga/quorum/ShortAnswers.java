@@ -21,6 +21,8 @@ final class ShortAnswers implements Etcd {
     final TreeMap<String, KeyValue> pairs = new TreeMap<>();
     int asked;
     boolean silent;
+    /** How long the last long answer might take. */
+    Duration givenForLong = Duration.ZERO;
     /** What happens while an answer is on its way. */
     Runnable meanwhile = () -> {};
 
@@ -33,6 +35,12 @@ final class ShortAnswers implements Etcd {
     @Override
     public QuorumAnswer<List<KeyValue>> range(String prefix, Duration within) {
         return answered(below(prefix), below(prefix));
+    }
+
+    @Override
+    public QuorumAnswer<List<KeyValue>> longRange(String prefix, Duration within) {
+        givenForLong = within;
+        return range(prefix, within);
     }
 
     @Override

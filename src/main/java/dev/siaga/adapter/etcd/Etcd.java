@@ -22,6 +22,11 @@ public interface Etcd {
 
     QuorumAnswer<List<KeyValue>> range(String prefix, Duration within);
 
+    /** The same for an answer that takes long to send and to read: one member may take half of the time for it. */
+    default QuorumAnswer<List<KeyValue>> longRange(String prefix, Duration within) {
+        return range(prefix, within);
+    }
+
     /** Of the keys with this prefix those that changed at this revision or later, and how many there are. */
     default QuorumAnswer<Changes> changes(String prefix, long since, Duration within) {
         return range(prefix, within)

@@ -44,6 +44,11 @@ final class EtcdCalls {
         this.attempt = attempt;
     }
 
+    /** The same, where each member has at least this long to finish an answer. One that doesn't begin to answer is still left soon. */
+    EtcdCalls givingEach(Duration time) {
+        return time.compareTo(attempt) > 0 ? new EtcdCalls(gateway, exchange, endpoints, login, time) : this;
+    }
+
     /** One call of the gateway: its place, its body, how to read its answer, and whether a second run of it does harm. */
     record Call<T>(
             String service, String method, ObjectNode request, Function<Fields, Outcome<T>> read, boolean repeatable) {}

@@ -68,7 +68,16 @@ public class EtcdClient implements Etcd {
 
     @Override
     public QuorumAnswer<List<KeyValue>> range(String prefix, Duration within) {
-        return certain(calls.ask(call("kv", "range", Encoding.prefix(prefix), Decoding::pairs), within));
+        return range(calls, prefix, within);
+    }
+
+    @Override
+    public QuorumAnswer<List<KeyValue>> longRange(String prefix, Duration within) {
+        return range(calls.givingEach(within.dividedBy(2)), prefix, within);
+    }
+
+    private static QuorumAnswer<List<KeyValue>> range(EtcdCalls by, String prefix, Duration within) {
+        return certain(by.ask(call("kv", "range", Encoding.prefix(prefix), Decoding::pairs), within));
     }
 
     /** As {@link #range}, of the keys that changed at this revision or later. What was deleted isn't told. */

@@ -3,6 +3,7 @@ package dev.siaga.adapter.etcd;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.ClientsOnly;
@@ -146,6 +147,34 @@ class MisbehavingMemberTest {
 
             assertEquals(new Unavailable<LeaseState>("etcdserver: permission denied", false), answer);
             assertEquals(0, asked.get());
+        }
+    }
+
+    @Test
+    void aLongAnswerThatHasBegunIsWaitedForBeyondAnAttempt() {
+        String body = "{\"header\":{\"revision\":\"9\"}}";
+        String head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n"
+                .formatted(body.length());
+        try (var slow = RawPeer.that((_, _, out) -> {
+            out.write(head.getBytes(StandardCharsets.US_ASCII));
+            Thread.sleep(settings.attempt().plusMillis(500));
+            out.write(body.getBytes(StandardCharsets.US_ASCII));
+        })) {
+            assertEquals(
+                    new Answered<>(List.of(), new Revision("", 9)),
+                    client(slow.address()).longRange("/siaga/", Duration.ofMinutes(1)));
+        }
+    }
+
+    @Test
+    void aMemberThatDoesNotBeginALongAnswerIsNotWaitedFor() {
+        try (var frozen = RawPeer.that((_, in, _) -> in.readAllBytes())) {
+            var client = client(frozen.address());
+
+            assertInstanceOf(
+                    Unavailable.class,
+                    assertTimeoutPreemptively(
+                            Duration.ofSeconds(20), () -> client.longRange("/siaga/", Duration.ofMinutes(10))));
         }
     }
 
