@@ -28,6 +28,11 @@ record BenchFigures(BenchScenario scenario, List<BenchTrial> trials) {
         return spread(BenchTrial::longestOutage).max();
     }
 
+    /** Of the client that waited longest in each trial. */
+    double medianOutage() {
+        return spread(BenchTrial::longestOutage).median();
+    }
+
     /** Over all trials. */
     long lostRows() {
         return trials.stream().mapToLong(BenchTrial::lostRows).sum();

@@ -13,6 +13,8 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
     private static final double POWER_CUT_SECONDS = 30;
     private static final double DATABASE_DEATH_SECONDS = 15;
     private static final double SWITCHOVER_SECONDS = 5;
+    private static final double SWITCHOVER_MEDIAN_SECONDS = 2;
+    private static final double WORST_SWITCHOVER_RATIO = 1.5;
     private static final double SYNCHRONOUS_SECONDS = 6;
     private static final double SYNCHRONOUS_RATIO = 0.3;
 
@@ -22,7 +24,7 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         verdict.tell(
                 "what is timed", "figure", scenario == BenchScenario.SWITCHOVER ? "longest_outage" : "first_write");
         times(verdict);
-        ratio(verdict);
+        comparison(verdict);
         synchronous(verdict);
         verdict.tell("Siaga: longest outage of a client, s", "siaga_outage_max_s", siaga.longestOutage())
                 .tell("stretched: longest outage of a client, s", "stretched_outage_max_s", stretched.longestOutage());
@@ -33,8 +35,14 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
 
     private void times(Verdict verdict) {
         var most = atMost();
+        var planned = scenario == BenchScenario.SWITCHOVER;
         verdict.tell("Siaga: minimum, s", "siaga_min_s", siaga.min())
-                .tell("Siaga: median, s", "siaga_median_s", siaga.median())
+                .expect(
+                        "Siaga: median, s",
+                        "siaga_median_s",
+                        siaga.median(),
+                        planned ? "at most %.0f".formatted(SWITCHOVER_MEDIAN_SECONDS) : "",
+                        !planned || siaga.median() <= SWITCHOVER_MEDIAN_SECONDS)
                 .expect(
                         "Siaga: maximum, s",
                         "siaga_max_s",
@@ -55,14 +63,33 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         };
     }
 
-    private void ratio(Verdict verdict) {
+    private void comparison(Verdict verdict) {
         var ratio = siaga.median() / stretched.median();
-        var text = String.format(Locale.ROOT, "%.2f", ratio);
-        if (scenario == BenchScenario.POWER_CUT) {
-            verdict.expect("median of Siaga / stretched", "ratio", text, "at most " + RATIO, ratio <= RATIO);
+        if (scenario == BenchScenario.SWITCHOVER) {
+            verdict.tell("median of Siaga / stretched", "ratio", hundredths(ratio));
+            expect(
+                    verdict,
+                    "Siaga's maximum / stretched median",
+                    "worst_ratio",
+                    siaga.max() / stretched.median(),
+                    WORST_SWITCHOVER_RATIO);
         } else {
-            verdict.tell("median of Siaga / stretched", "ratio", text);
+            expect(verdict, "median of Siaga / stretched", "ratio", ratio, RATIO);
+            expect(
+                    verdict,
+                    "the same for the client that waited longest",
+                    "clients_ratio",
+                    siaga.medianOutage() / stretched.medianOutage(),
+                    RATIO);
         }
+    }
+
+    private static void expect(Verdict verdict, String what, String key, double ratio, double most) {
+        verdict.expect(what, key, hundredths(ratio), "at most " + most, ratio <= most);
+    }
+
+    private static String hundredths(double ratio) {
+        return String.format(Locale.ROOT, "%.2f", ratio);
     }
 
     private void synchronous(Verdict verdict) {
@@ -77,7 +104,7 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
                 .expect(
                         "median of synchronous / stretched",
                         "synchronous_ratio",
-                        String.format(Locale.ROOT, "%.2f", ratio),
+                        hundredths(ratio),
                         judged ? "at most " + SYNCHRONOUS_RATIO : "",
                         !judged || ratio <= SYNCHRONOUS_RATIO)
                 .expect(

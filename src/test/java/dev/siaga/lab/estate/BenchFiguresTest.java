@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class BenchFiguresTest {
     @Test
@@ -45,11 +47,22 @@ class BenchFiguresTest {
                 .met());
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"POWER_CUT", "DATABASE_DEATH", "CUT_OFF"})
+    void every_failover_must_be_a_fifth_shorter_also_for_the_last_client(BenchScenario fault) {
+        assertTrue(besideFifteenSeconds(fault, trial(12, 12, 0, 0)).met());
+        assertFalse(besideFifteenSeconds(fault, trial(13, 12, 0, 0)).met());
+        assertFalse(besideFifteenSeconds(fault, trial(12, 13, 0, 0)).met());
+    }
+
     @Test
-    void a_switchover_may_lose_no_row_and_last_no_longer_than_five_seconds() {
-        assertTrue(switchover(trial(9, 5, 0, 0)).verdict().met());
-        assertFalse(switchover(trial(2, 5, 1, 0)).verdict().met());
-        assertFalse(switchover(trial(2, 6, 0, 0)).verdict().met());
+    void a_switchover_loses_no_row_lasts_two_seconds_and_never_half_as_long_again_as_patronis() {
+        var quick = trial(9, 2, 0, 0);
+
+        assertTrue(switchover(quick, quick, trial(2, 3, 0, 0)).met());
+        assertFalse(switchover(trial(2, 2, 1, 0)).met());
+        assertFalse(switchover(trial(2, 3, 0, 0)).met());
+        assertFalse(switchover(quick, quick, trial(2, 4, 0, 0)).met());
     }
 
     @Test
@@ -70,16 +83,26 @@ class BenchFiguresTest {
 
     @Test
     void two_writers_at_once_fail_whatever_else_is_met() {
-        assertFalse(switchover(trial(2, 3, 0, 1)).verdict().met());
+        assertFalse(switchover(trial(2, 2, 0, 1)).met());
     }
 
-    private static BenchReport switchover(BenchTrial siaga) {
+    private static Verdict besideFifteenSeconds(BenchScenario fault, BenchTrial siaga) {
+        return new BenchReport(
+                        fault,
+                        new BenchFigures(fault, List.of(siaga)),
+                        new BenchFigures(fault, List.of(trial(4, 4, 0, 0))),
+                        new BenchFigures(fault, List.of(trial(15, 15, 0, 0))))
+                .verdict();
+    }
+
+    private static Verdict switchover(BenchTrial... siaga) {
         var stretched = new BenchFigures(BenchScenario.SWITCHOVER, List.of(trial(2, 2, 0, 0)));
         return new BenchReport(
-                BenchScenario.SWITCHOVER,
-                new BenchFigures(BenchScenario.SWITCHOVER, List.of(siaga)),
-                stretched,
-                stretched);
+                        BenchScenario.SWITCHOVER,
+                        new BenchFigures(BenchScenario.SWITCHOVER, List.of(siaga)),
+                        stretched,
+                        stretched)
+                .verdict();
     }
 
     private static BenchFigures powerCut(int... seconds) {
