@@ -69,6 +69,8 @@ class NeighbourIT {
         SampleEstate own = SampleEstate.inNewNamespace(admin);
         try (var patroni = new RealPatroni(
                 OperatorCity.running().city(), Tools.installed().patroni(), folder, 3, Optional.empty())) {
+            // A reload writes into the data folder: while initdb makes that, Patroni may give up.
+            soon().until(patroni::accepts);
             URI order = patroni.address().resolve("/reload");
             soon().until(() -> post(order) == 202); // it obeys whoever reaches it, whatever is sent
 

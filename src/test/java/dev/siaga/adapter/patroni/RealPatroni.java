@@ -123,7 +123,7 @@ public final class RealPatroni implements AutoCloseable {
     }
 
     /** Whether its database takes connections. */
-    boolean accepts() {
+    public boolean accepts() {
         try (var connection = connect()) {
             return connection.isValid(1);
         } catch (SQLException e) {
