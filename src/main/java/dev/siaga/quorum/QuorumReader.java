@@ -4,7 +4,6 @@ import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Revision;
-import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
@@ -157,7 +156,7 @@ public class QuorumReader {
     private boolean readTogether(List<EstateRuntime> all) {
         long asked = clock.nanoTime();
         all.forEach(estate -> estate.sight().asked(asked));
-        switch (documents.read(new Crowd(all.size()))) {
+        switch (documents.read(estates.crowd())) {
             case QuorumAnswer.Answered<Set<String>>(Set<String> changed, Revision revision) -> {
                 readings.keySet().removeIf(estate -> changed.contains(estate.prefix()));
                 all.forEach(estate -> estate.quorumSaid(
