@@ -171,6 +171,8 @@ class NoMoveIT extends FaultScenario {
     @Order(4)
     @Fault("incident-adopted")
     void an_open_incident_of_a_city_that_loses_power_goes_on_in_the_primary_city() {
+        // No upgrade happens here, so the lab's short lease must do.
+        patchPolicy("{\"lease\": {\"duration\": \"8s\", \"renewEvery\": \"2s\"}}");
         var home = others().getLast();
         try (var incident = AdoptedIncident.declare(running(), home)) {
             lab().powerCut(home.name());
