@@ -47,9 +47,9 @@ public class LevelReports {
     }
 
     public void report(FailoverPolicy policy, EstateKey estate, Snapshot seen) {
-        Readiness readiness = Readiness.of(seen);
-        ReadinessCourse before = courses.computeIfAbsent(estate, _ -> remembered(policy, readiness, seen.now()));
-        ReadinessCourse now = before.seen(readiness, seen.now(), calmAfter);
+        ReadinessCourse before =
+                courses.computeIfAbsent(estate, _ -> remembered(policy, Readiness.of(seen), seen.now()));
+        ReadinessCourse now = before.seen(seen, calmAfter);
         courses.put(estate, now);
         estates.find(estate).ifPresent(runtime -> runtime.readiness().tell(now));
         LevelChange change = change(estate, seen, before.told().level(), now);

@@ -19,8 +19,15 @@ public record ReadinessCourse(Readiness told, Instant leftNormal, Optional<Insta
         return new ReadinessCourse(readiness, now, Optional.empty());
     }
 
-    /** It is told when the level of what comes out is another one. */
-    public ReadinessCourse seen(Readiness readiness, Instant now, Duration calmAfter) {
+    /**
+     * It is told when the level of what comes out is another one. A planned move changes nothing while its usual pause
+     * lasts: each drain would be an alarm, and writing that into every open incident would make the pause longer.
+     */
+    public ReadinessCourse seen(Snapshot s, Duration calmAfter) {
+        return PlannedPause.lasts(s) ? this : seen(Readiness.of(s), s.now(), calmAfter);
+    }
+
+    ReadinessCourse seen(Readiness readiness, Instant now, Duration calmAfter) {
         int worse = readiness.level().compareTo(told.level());
         if (worse >= 0) {
             boolean leaves = worse > 0 && told.level() == SiagaLevel.NORMAL;
