@@ -5,6 +5,7 @@ import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.lab.Tools;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +31,18 @@ final class Incidents {
 
     /** Takes the service levels back, so that none opens an incident any more. */
     void promiseNothing() {
+        deleteAll(ServiceSLO.class);
+    }
+
+    /** Nobody resolves them in the lab, and Siaga works on each open one whenever the estate's level changes. */
+    void forgetAll() {
+        deleteAll(Incident.class);
+    }
+
+    private void deleteAll(Class<? extends HasMetadata> kind) {
         lab.cities()
                 .forEach(city -> city.client()
-                        .resources(ServiceSLO.class)
+                        .resources(kind)
                         .inNamespace(Estate.NAMESPACE)
                         .delete());
     }

@@ -93,7 +93,9 @@ final class LentEstate implements AutoCloseable {
             up = Optional.of(last.with(layout));
         }
         last.estate().policies().restore(last.asDeployed());
-        new Incidents(lab).promiseNothing();
+        var incidents = new Incidents(lab);
+        incidents.promiseNothing();
+        incidents.forgetAll();
         return last.estate().underLoad(folder);
     }
 
