@@ -1,6 +1,7 @@
 package dev.siaga.lab.estate;
 
-import java.util.Locale;
+import static dev.siaga.lab.estate.Verdict.hundredths;
+
 import java.util.stream.LongStream;
 
 /**
@@ -86,10 +87,6 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
 
     private static void expect(Verdict verdict, String what, String key, double ratio, double most) {
         verdict.expect(what, key, hundredths(ratio), "at most " + most, ratio <= most);
-    }
-
-    private static String hundredths(double ratio) {
-        return String.format(Locale.ROOT, "%.2f", ratio);
     }
 
     private void synchronous(Verdict verdict) {

@@ -87,6 +87,11 @@ public final class Verdict {
         return duration.toMillis() / 1000.0;
     }
 
+    /** For a measurement of which tenths say too little. */
+    public static String hundredths(double value) {
+        return String.format(Locale.ROOT, "%.2f", value);
+    }
+
     private static String text(Object value) {
         return value instanceof Double number ? String.format(Locale.ROOT, "%.1f", number) : String.valueOf(value);
     }

@@ -1,5 +1,7 @@
 package dev.siaga.lab.scale;
 
+import static dev.siaga.lab.estate.Verdict.hundredths;
+
 import dev.siaga.incident.OperatorProcess;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
@@ -11,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -260,9 +261,5 @@ public final class ScaleBenchMain {
 
     private static String seconds(Duration duration) {
         return hundredths(duration.toMillis() / 1000.0);
-    }
-
-    private static String hundredths(double value) {
-        return String.format(Locale.ROOT, "%.2f", value);
     }
 }

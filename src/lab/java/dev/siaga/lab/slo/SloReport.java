@@ -1,10 +1,11 @@
 package dev.siaga.lab.slo;
 
+import static dev.siaga.lab.estate.Verdict.hundredths;
+
 import dev.siaga.lab.Spread;
 import dev.siaga.lab.estate.Verdict;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 
 /** The phases' figures, judged by the aims of the benchmark. */
@@ -113,9 +114,5 @@ final class SloReport {
                 .tell("API server: statuses written, a second", "status_writes_per_s", rates.statusWrites())
                 .tell("API server: other requests, a second", "api_requests_per_s", rates.otherRequests())
                 .tell("load average", "load", Usage.load());
-    }
-
-    private static String hundredths(double value) {
-        return String.format(Locale.ROOT, "%.2f", value);
     }
 }

@@ -66,6 +66,14 @@ class BenchFiguresTest {
     }
 
     @Test
+    void no_switchover_lasts_over_five_seconds_however_slow_patronis_is() {
+        var quick = trial(2, 2, 0, 0);
+
+        assertTrue(switchoverBeside(10, quick, quick, trial(2, 5, 0, 0)).met());
+        assertFalse(switchoverBeside(10, quick, quick, trial(2, 6, 0, 0)).met());
+    }
+
+    @Test
     void where_commits_wait_for_other_cities_writes_are_back_within_six_seconds_and_no_row_is_lost() {
         var siaga = powerCut(16);
 
@@ -96,7 +104,11 @@ class BenchFiguresTest {
     }
 
     private static Verdict switchover(BenchTrial... siaga) {
-        var stretched = new BenchFigures(BenchScenario.SWITCHOVER, List.of(trial(2, 2, 0, 0)));
+        return switchoverBeside(2, siaga);
+    }
+
+    private static Verdict switchoverBeside(int seconds, BenchTrial... siaga) {
+        var stretched = new BenchFigures(BenchScenario.SWITCHOVER, List.of(trial(seconds, seconds, 0, 0)));
         return new BenchReport(
                         BenchScenario.SWITCHOVER,
                         new BenchFigures(BenchScenario.SWITCHOVER, List.of(siaga)),
