@@ -7,6 +7,7 @@ import dev.siaga.lab.Layout;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.client.Journal;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,8 +118,20 @@ public final class BenchMain {
             var healed = Instant.now();
             awaitJournals("writes in every city", judges, City.ALL, journal -> journal.acceptedSince(healed));
             contender.settle();
+            if (scenario == BenchScenario.SWITCHOVER && contender instanceof BenchContender.Siaga) {
+                tellSteps(contender.databases().lab().logs(), fault, judges);
+            }
             return BenchTrial.read(judges, contender.databases(), fault, clients);
         }
+    }
+
+    private void tellSteps(Path logs, Instant asked, Judges judges) throws IOException {
+        Map<String, Duration> recoveries = new HashMap<>();
+        for (City city : City.ALL) {
+            recoveries.put(
+                    city.name(), judges.journal(city).recoveryAfter(asked).orElseThrow());
+        }
+        MoveSteps.of(logs, asked, recoveries).forEach(step -> progress.say("  STEP " + step));
     }
 
     static void awaitJournals(String what, Judges judges, List<City> cities, Predicate<Journal> expected) {

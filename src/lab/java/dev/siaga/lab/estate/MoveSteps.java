@@ -1,0 +1,95 @@
+package dev.siaga.lab.estate;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Where the time of a planned move goes, read from the logs of the operators and the databases. */
+final class MoveSteps {
+    /** An operator writes this line when it has done what it decided. */
+    private static final Pattern DECISION = Pattern.compile("^(\\S+Z) .* decision=(\\w+) reason=(\\w+) ");
+
+    private static final Pattern DATABASE = Pattern.compile("^(\\S+) (\\S+) (\\S+) \\[\\d+] LOG: {2}(.*)");
+    private static final Map<String, String> OF_DATABASE = Map.of(
+            "received fast shutdown request", "PostgreSQL begins to stop",
+            "database system is shut down", "PostgreSQL has stopped",
+            "received promote request", "PostgreSQL begins its promotion",
+            "database system is ready to accept connections", "PostgreSQL accepts writes");
+
+    private record Step(Instant at, String city, String what) {}
+
+    private MoveSteps() {}
+
+    /**
+     * One line for each step, until the last client writes again.
+     *
+     * @param asked when the move was asked for
+     * @param recoveries how long after that the client of each city wrote again
+     */
+    static List<String> of(Path logs, Instant asked, Map<String, Duration> recoveries) throws IOException {
+        var steps = logged(logs);
+        recoveries.forEach((city, after) -> steps.add(new Step(asked.plus(after), city, "its client writes again")));
+        var end = asked.plus(Collections.max(recoveries.values()));
+        steps.removeIf(step -> step.at().isBefore(asked) || step.at().isAfter(end));
+        steps.sort(Comparator.comparing(Step::at));
+
+        List<String> lines = new ArrayList<>();
+        Set<List<String>> told = new HashSet<>();
+        for (Step step : steps) {
+            if (told.add(List.of(step.city(), step.what()))) {
+                var seconds = Verdict.seconds(asked, step.at());
+                lines.add(String.format(Locale.ROOT, "%5.2f s %s: %s", seconds, step.city(), step.what()));
+            }
+        }
+        return lines;
+    }
+
+    private static List<Step> logged(Path logs) throws IOException {
+        List<Step> steps = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(logs, "*-{operator,patroni}.log")) {
+            for (Path file : files) {
+                var name = file.getFileName().toString();
+                var city = name.substring(0, name.indexOf('-'));
+                // A process that was killed may leave half a character.
+                for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
+                    decision(city, line).or(() -> database(city, line)).ifPresent(steps::add);
+                }
+            }
+        }
+        return steps;
+    }
+
+    private static Optional<Step> decision(String city, String line) {
+        var said = DECISION.matcher(line);
+        return said.find()
+                ? Optional.of(
+                        new Step(Instant.parse(said.group(1)), city, "%s (%s)".formatted(said.group(2), said.group(3))))
+                : Optional.empty();
+    }
+
+    private static Optional<Step> database(String city, String line) {
+        var said = DATABASE.matcher(line);
+        if (!said.find() || !OF_DATABASE.containsKey(said.group(4))) {
+            return Optional.empty();
+        }
+        var zone = said.group(3).equals("UTC") ? ZoneOffset.UTC : ZoneId.systemDefault();
+        var at = LocalDateTime.parse(said.group(1) + "T" + said.group(2)).atZone(zone);
+        return Optional.of(new Step(at.toInstant(), city, OF_DATABASE.get(said.group(4))));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.siaga.lab.estate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MoveStepsTest {
+    @Test
+    void each_step_of_this_move_is_told_once_in_the_order_of_time(@TempDir Path logs) throws IOException {
+        Files.writeString(logs.resolve("jakarta-siaga-1-operator.log"), """
+                2026-12-26T04:00:00.000Z INFO  [DecisionReports] city=jakarta decision=Serve reason=Serving epoch=3 it is primary
+                2026-12-26T04:55:00.200Z INFO  [DecisionReports] city=jakarta decision=Demote reason=Switching epoch=3 demoting
+                2026-12-26T04:55:00.300Z INFO  [DecisionReports] city=jakarta decision=Demote reason=Switching epoch=3 again
+                2026-12-26T04:55:09.000Z INFO  [DecisionReports] city=jakarta decision=Hold reason=Following epoch=4 standby
+                """);
+        Files.writeString(logs.resolve("jakarta-orders-db-jakarta-0-patroni.log"), """
+                2026-12-26 04:55:01,000 INFO: Demoting self (demote-cluster)
+                2026-12-26 04:55:01.100 UTC [167] LOG:  received fast shutdown request
+                2026-12-26 04:55:01.110 UTC [167] LOG:  aborting any active transactions
+                """);
+        Files.writeString(logs.resolve("bandung-orders-db-bandung-0-patroni.log"), """
+                2026-12-26 04:55:02.300 UTC [248] LOG:  database system is ready to accept connections
+                """);
+
+        assertEquals(
+                List.of(
+                        " 0.20 s jakarta: Demote (Switching)",
+                        " 1.10 s jakarta: PostgreSQL begins to stop",
+                        " 2.30 s bandung: PostgreSQL accepts writes",
+                        " 2.60 s bandung: its client writes again",
+                        " 2.85 s jakarta: its client writes again"),
+                MoveSteps.of(
+                        logs,
+                        Instant.parse("2026-12-26T04:55:00Z"),
+                        Map.of("jakarta", Duration.ofMillis(2850), "bandung", Duration.ofMillis(2600))));
+    }
+}
