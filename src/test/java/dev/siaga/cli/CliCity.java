@@ -1,7 +1,5 @@
 package dev.siaga.cli;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.siaga.api.Definitions;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
@@ -9,6 +7,7 @@ import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
 import dev.siaga.fence.AdmissionManifest;
+import dev.siaga.lab.NewKinds;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Config;
@@ -32,7 +31,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -122,11 +120,9 @@ final class CliCity implements AutoCloseable {
         load("src/test/resources/cli/estate.yaml").forEach(object -> create(namespace, object));
     }
 
-    /** An API server may have an admission policy already, and not yet the kind that is its parameter. */
     private void create(String namespace, HasMetadata object) {
-        await().atMost(Duration.ofSeconds(60))
-                .ignoreExceptionsMatching(e -> e.getMessage().contains("not yet synced to use for admission"))
-                .until(() -> client().resource(object).inNamespace(namespace).create() != null);
+        NewKinds.onceKnown(
+                () -> client().resource(object).inNamespace(namespace).create());
     }
 
     /** What the operator would write of a service level. */

@@ -1,6 +1,5 @@
 package dev.siaga.lab.estate;
 
-import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Part;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
  * requests a second of its own and 60 of the other city make nine, where one instance carries 10. On a busy machine customers are late, and make fewer.
  */
 record ServicesDieAtThePeak() implements Scenario {
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
     private static final int FEW = 2;
     private static final int ENOUGH = 8;
@@ -127,15 +125,7 @@ record ServicesDieAtThePeak() implements Scenario {
                 .withName("api-main");
     }
 
-    /** Alike in every city, as GitOps does. */
     private static void declare(Play play, City of, String scale) {
-        play.everyCity()
-                .forEach(city -> play.lab()
-                        .city(city.name())
-                        .client()
-                        .resources(CityCluster.class)
-                        .inNamespace(Estate.NAMESPACE)
-                        .withName(of.name())
-                        .patch(MERGE, SERVICES.formatted(scale)));
+        new CityClusters(play.lab()).change(of, SERVICES.formatted(scale));
     }
 }

@@ -2,7 +2,6 @@ package dev.siaga.lab.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.lab.City;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -54,14 +53,11 @@ class HostNamesIT extends FaultScenario {
     @Fault("host-names")
     void writers_and_readers_reach_the_next_primary_by_its_name_though_all_addresses_have_changed() throws IOException {
         tellNames(AT_FIRST);
-        City.ALL.forEach(city -> City.ALL.forEach(named -> client(city)
-                .resources(CityCluster.class)
-                .inNamespace(Estate.NAMESPACE)
-                .withName(named.name())
-                .patch(
-                        MERGE,
+        City.ALL.forEach(named -> new CityClusters(lab())
+                .change(
+                        named,
                         "{\"spec\": {\"streaming\": {\"host\": \"db-%s.orders.svc.cluster.local\"}}}"
-                                .formatted(named))));
+                                .formatted(named)));
         running().awaitWhole(old(), PATIENCE);
         awaitLedTo(others(), old(), AT_FIRST);
 

@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Tools;
 import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,15 +154,7 @@ class PlacementIT extends FaultScenario {
 
     /** Changes the CityClusters alike in every city, as GitOps does. */
     private void offerShop(String mergePatch) {
-        for (City city : City.ALL) {
-            for (City of : City.ALL) {
-                client(city)
-                        .resources(CityCluster.class)
-                        .inNamespace(Estate.NAMESPACE)
-                        .withName(of.name())
-                        .patch(PatchContext.of(PatchType.JSON_MERGE), mergePatch);
-            }
-        }
+        City.ALL.forEach(of -> new CityClusters(lab()).change(of, mergePatch));
     }
 
     private void assertNoSwitchoverTo(City city) {

@@ -12,8 +12,6 @@ import dev.siaga.lab.client.Attempt;
 import dev.siaga.lab.client.Kind;
 import dev.siaga.lab.service.Disturbance;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -228,16 +226,8 @@ class ServiceRoutingIT {
         change(city, city, mergePatch);
     }
 
-    /** Changes what one city's cluster holds of a city. */
     private static void change(City in, City of, String mergePatch) {
-        running()
-                .lab()
-                .city(in.name())
-                .client()
-                .resources(CityCluster.class)
-                .inNamespace(Estate.NAMESPACE)
-                .withName(of.name())
-                .patch(PatchContext.of(PatchType.JSON_MERGE), mergePatch);
+        new CityClusters(running().lab()).change(in, of, mergePatch);
     }
 
     private static void awaitServedBy(City city, String instance) {

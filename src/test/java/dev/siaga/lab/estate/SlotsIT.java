@@ -2,10 +2,7 @@ package dev.siaga.lab.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.lab.City;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,14 +73,8 @@ class SlotsIT extends FaultScenario {
     }
 
     private void takeSlotsOut(City city) {
-        client(city)
-                .resources(CityCluster.class)
-                .inNamespace(Estate.NAMESPACE)
-                .list()
-                .getItems()
-                .forEach(cluster -> client(city)
-                        .resource(cluster)
-                        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"streaming\": {\"slot\": null}}}"));
+        City.ALL.forEach(
+                of -> new CityClusters(lab()).change(city, of, "{\"spec\": {\"streaming\": {\"slot\": null}}}"));
     }
 
     /** Each other city's slot is there where the primary is, and none is anywhere else. */
