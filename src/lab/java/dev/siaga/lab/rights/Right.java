@@ -34,6 +34,11 @@ record Right(Reach reach, String group, String resource, String verb, Optional<S
                 && (name.isEmpty() || name.equals(used.name));
     }
 
+    /** Whether a refused request wanted the same as another. What is to be created has no name until it is let in. */
+    boolean asksLike(Right other) {
+        return verb.equals("create") ? covers(other) : equals(other);
+    }
+
     /** The same request in a namespace that has resources of Siaga. */
     Right besideResources() {
         return reach == Reach.CLUSTER && !words().equals(API_SERVERS)

@@ -97,7 +97,7 @@ public final class RightsMain {
     }
 
     /** How many requests a log has. One that an API server was killed over may end in the middle of a line. */
-    private static long read(Path log, Set<Right> used, Set<String> forbidden) throws IOException {
+    static long read(Path log, Set<Right> used, Set<String> forbidden) throws IOException {
         long requests = 0;
         Map<String, Set<Right>> byNamespace = new HashMap<>();
         try (Stream<String> lines = Files.lines(log)) {
@@ -105,10 +105,15 @@ public final class RightsMain {
                 try {
                     var event = new AuditEvent(JSON.readTree(line));
                     requests++;
+                    Set<Right> granted = byNamespace.computeIfAbsent(event.namespace(), _ -> new HashSet<>());
                     if (event.forbidden()) {
-                        event.used().map(Right::words).forEach(forbidden::add);
+                        // An API server that has just started again refuses all, until it has read the roles.
+                        event.used()
+                                .filter(right -> granted.stream().noneMatch(right::asksLike))
+                                .map(Right::words)
+                                .forEach(forbidden::add);
                     } else if (event.byOwnRole()) {
-                        event.used().forEach(byNamespace.computeIfAbsent(event.namespace(), _ -> new HashSet<>())::add);
+                        event.used().forEach(granted::add);
                     }
                 } catch (JsonProcessingException _) {
                     // the end of a log that was cut off
