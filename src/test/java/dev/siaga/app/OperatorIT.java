@@ -272,6 +272,8 @@ class OperatorIT {
 
     /** Clients keep their address when the policy is deleted. */
     private void assertOutlivesItsPolicy() {
+        // The writers are led first.
+        await().atMost(SOON).until(() -> sample.service("orders-rw") != null && sample.service("orders-ro") != null);
         EndpointSlice slice = sample.slice("orders-rw");
         assertEquals("orders-rw", slice.getMetadata().getLabels().get("kubernetes.io/service-name"));
         for (HasMetadata kept : List.of(slice, sample.service("orders-rw"), sample.service("orders-ro"))) {
