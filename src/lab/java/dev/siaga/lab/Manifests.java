@@ -19,11 +19,6 @@ final class Manifests {
                 "--field-manager=siaga-lab",
                 kustomized ? "-k" : "-f",
                 manifest.toString());
-        NewKinds.onceKnown(() -> {
-            var outcome = Command.attempt(command);
-            if (outcome.exitCode() != 0) {
-                throw new IllegalStateException(String.join(" ", command) + ": " + outcome.output());
-            }
-        });
+        NewKinds.onceKnown(() -> Command.run(command));
     }
 }
