@@ -143,7 +143,8 @@ class OperatorIT {
         assertEquals(policy.getMetadata().getUid(), told.getInvolvedObject().getUid());
         assertEquals("no Patroni member of this city answers", told.getMessage());
         quorum.holder(2, "surabaya");
-        await().atMost(SOON)
+        await().ignoreException(NullPointerException.class)
+                .atMost(SOON)
                 .until(() -> sample.policy("orders").get().getStatus().epoch() == 2);
         // A quorum that is slow for a moment is another decision. After it, the first one is news again.
         List<String> decisions = sample.decisionsTold();

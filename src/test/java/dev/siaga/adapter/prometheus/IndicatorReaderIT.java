@@ -75,7 +75,7 @@ class IndicatorReaderIT {
         awaitScrape();
         page.set(BAD, 100);
 
-        await().atMost(SOON).until(() -> counts(ERRORS).bad() >= 100);
+        await().atMost(SOON).untilAsserted(() -> assertTrue(counts(ERRORS).bad() >= 100));
         assertEquals(0.25, counts(ERRORS).errorRatio(), 0.05);
     }
 
@@ -148,7 +148,7 @@ class IndicatorReaderIT {
 
         page.set("probe_success", 0);
 
-        await().atMost(SOON).until(() -> counts(probe).bad() >= 2);
+        await().atMost(SOON).untilAsserted(() -> assertTrue(counts(probe).bad() >= 2));
     }
 
     @Test
