@@ -1,9 +1,8 @@
 package dev.siaga.lab;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** An API server needs up to 30 s to learn of a custom kind: after that was defined, and after each of its own starts. */
 public final class NewKinds {
@@ -14,25 +13,25 @@ public final class NewKinds {
             "ensure CRDs are installed first");
 
     private static final Duration LEARNING = Duration.ofSeconds(60);
-    private static final Duration AGAIN = Duration.ofSeconds(1);
 
     private NewKinds() {}
 
     /** Writes again while that is the reason for a refusal. Any other failure is thrown at once. */
     public static void onceKnown(Runnable write) {
-        var patience = Instant.now().plus(LEARNING);
-        while (true) {
-            try {
-                write.run();
-                return;
-            } catch (RuntimeException e) {
-                var said = String.valueOf(e.getMessage());
-                if (UNLEARNED.stream().noneMatch(said::contains)
-                        || Instant.now().isAfter(patience)) {
-                    throw e;
-                }
-                LockSupport.parkNanos(AGAIN.toNanos());
+        var refusal = new AtomicReference<RuntimeException>();
+        Patience.until("a write of a new kind", LEARNING, () -> taken(write, refusal), () -> ": " + refusal.get());
+    }
+
+    private static boolean taken(Runnable write, AtomicReference<RuntimeException> refusal) {
+        try {
+            write.run();
+            return true;
+        } catch (RuntimeException e) {
+            if (UNLEARNED.stream().noneMatch(String.valueOf(e.getMessage())::contains)) {
+                throw e;
             }
+            refusal.set(e);
+            return false;
         }
     }
 }
