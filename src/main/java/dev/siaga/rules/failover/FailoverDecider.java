@@ -216,9 +216,7 @@ public final class FailoverDecider {
      * nothing to rewind.
      */
     private static FailoverDecision rejoining(Snapshot s, Reachable q, Holder h, Estate.Upstream upstream) {
-        Beacon holder = q.beacons().get(h.city());
-        boolean writes = holder != null && holder.role() == Beacon.Role.PRIMARY;
-        if (!writes && !EarlyTurn.possible(s, q, h)) {
+        if (!q.holderWrites() && !EarlyTurn.possible(s, q, h)) {
             return new Hold(
                     Reason.AWAITING_NEW_PRIMARY,
                     h.city() + " has won epoch " + h.epoch() + ": waiting until it accepts writes");

@@ -1,6 +1,5 @@
 package dev.siaga.rules.failover;
 
-import dev.siaga.rules.words.City;
 import java.time.Duration;
 
 /** The seconds of a planned move in which no city writes. Somebody has asked for them, so they are no news. */
@@ -18,12 +17,7 @@ final class PlannedPause {
                         // The clock of the city that began it may be ahead of this one.
                         .filter(move ->
                                 Duration.between(move.at(), s.now()).abs().compareTo(USUAL) < 0)
-                        .filter(move -> move.open() || move.stopped() && promotes(q, move.to()))
+                        .filter(move -> move.open() || move.stopped() && q.holds(move.to()) && q.holderLacksPrimary())
                         .isPresent();
-    }
-
-    private static boolean promotes(Quorum.Reachable q, City successor) {
-        Beacon beacon = q.beacons().get(successor);
-        return q.holds(successor) && beacon != null && beacon.role() != Beacon.Role.PRIMARY;
     }
 }

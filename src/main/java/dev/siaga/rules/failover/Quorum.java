@@ -45,6 +45,20 @@ public sealed interface Quorum {
             return holder.filter(h -> h.city().equals(city)).isPresent();
         }
 
+        /** Whether the holder says that it accepts writes. */
+        boolean holderWrites() {
+            return holdersRole().filter(Beacon.Role.PRIMARY::equals).isPresent();
+        }
+
+        /** Whether the holder says that it doesn't. Of a silent one neither is known. */
+        boolean holderLacksPrimary() {
+            return holdersRole().isPresent() && !holderWrites();
+        }
+
+        private Optional<Beacon.Role> holdersRole() {
+            return holder.map(h -> beacons.get(h.city())).map(Beacon::role);
+        }
+
         public boolean setBack() {
             return view == View.SET_BACK;
         }

@@ -47,10 +47,7 @@ public final class Readers {
             return running.isEmpty() ? Optional.empty() : Optional.of(true);
         }
         boolean holds = q.holds(s.self());
-        boolean written = q.holder()
-                .map(h -> q.beacons().get(h.city()))
-                .filter(b -> b.role() == Beacon.Role.PRIMARY)
-                .isPresent();
+        boolean written = q.holderWrites();
         return Optional.of(
                 holds || !running.isEmpty() && (!written || running.stream().anyMatch(Member.Running::streaming)));
     }

@@ -36,7 +36,7 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
             boolean holds = q.holds(city);
             if (beacon == null) {
                 two.add(city + " is not heard of");
-            } else if (holds && beacon.role() != Beacon.Role.PRIMARY) {
+            } else if (holds && q.holderLacksPrimary()) {
                 one.add(city + " holds primacy but runs no primary");
             } else if (beacon.unsound().isPresent()) {
                 two.add(city + " can't be relied on: " + beacon.unsound().get());

@@ -131,11 +131,10 @@ public record Snapshot(
     /** True while another city that has just won doesn't write yet: this one's clients wait to be led there. */
     private boolean awaitsWriter() {
         return quorum instanceof Quorum.Reachable q
-                && q.holder().filter(h -> !h.city().equals(self)).isPresent()
+                && !q.holds(self)
+                && q.holderLacksPrimary()
                 && q.epoch()
                         .filter(won -> Duration.between(won.since(), now).compareTo(PROMOTION) < 0)
-                        .map(won -> q.beacons().get(won.city()))
-                        .filter(beacon -> beacon.role() != Beacon.Role.PRIMARY)
                         .isPresent();
     }
 
