@@ -112,7 +112,7 @@ public class ShippedQuorum implements QuarkusTestResourceLifecycleManager {
     }
 
     /** The application's, of a city's operator; its own member is asked first. */
-    QuorumSettings settings(QuorumSettings others, City city, String certificate) {
+    OtherEndpoints settings(QuorumSettings others, City city, String certificate) {
         List<URI> members = Stream.concat(Stream.of(city), City.ALL.stream().filter(other -> !other.equals(city)))
                 .map(each -> URI.create("https://" + address(each) + ":2379"))
                 .toList();

@@ -54,6 +54,9 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(value = ShippedQuorum.class, restrictToAnnotatedClass = true)
 class QuorumRolesIT {
     private static final Duration WITHIN = Duration.ofSeconds(5);
+    /** Nobody renews a session here, so it must outlast each test on the slowest machine. */
+    private static final Duration SESSION = Duration.ofHours(1);
+
     private static final EstateKey ESTATE = new EstateKey("orders", "orders");
     private static final String DENIED = "etcdserver: permission denied";
 
@@ -82,9 +85,7 @@ class QuorumRolesIT {
             await().atMost(Duration.ofSeconds(90))
                     .until(() -> operators.get(city).range("/siaga/", WITHIN) instanceof Answered);
             sessions.put(
-                    city,
-                    answered(operators.get(city).grant(Duration.ofSeconds(60), WITHIN))
-                            .lease());
+                    city, answered(operators.get(city).grant(SESSION, WITHIN)).lease());
             assertTrue(wrote(city, beacon(city, city)));
         }
     }
@@ -93,9 +94,7 @@ class QuorumRolesIT {
     void eachCityDoesItsWork() {
         for (City city : City.ALL) {
             EtcdClient operator = operators.get(city);
-            assertEquals(
-                    new LeaseState.Alive(Duration.ofSeconds(60)),
-                    answered(operator.keepAlive(sessions.get(city), WITHIN)));
+            assertEquals(new LeaseState.Alive(SESSION), answered(operator.keepAlive(sessions.get(city), WITHIN)));
             Txn contend = Txn.when(Compare.absent(ESTATE.holderKey()))
                     .then(
                             new Operation.Put(ESTATE.holderKey(), city.name(), sessions.get(city)),
@@ -123,12 +122,13 @@ class QuorumRolesIT {
     @Test
     void what_a_lost_city_writes_silences_no_other() {
         dev.siaga.rules.words.City lost = GivenEstate.SURABAYA;
-        EtcdClient jakarta = operators.get(City.JAKARTA);
+        var usual = ShippedQuorum.running().settings(settings, City.JAKARTA, "quorum-jakarta");
+        var jakarta = new EtcdClient(usual.readingAtMost(1 << 20), tls);
         EstateRuntime estate = GivenEstate.of(ESTATE, GivenEstate.JAKARTA);
         var reader = new QuorumReader(GivenEstates.only(estate), jakarta, OperatorClock.SYSTEM, QuorumParser::new);
         assertTrue(wrote(
                 City.JAKARTA, new Operation.Put(ESTATE.epochKey(), GivenEstate.epoch(GivenEstate.JAKARTA, 4), 0)));
-        String tooLong = "x".repeat(1_000_000);
+        String tooLong = "x".repeat(70_000);
         writesInTheEnd(City.SURABAYA, new Operation.Put(ESTATE.beaconKey(lost.name()), tooLong, 0));
         for (int move = 0; move < 16; move++) {
             writesInTheEnd(City.SURABAYA, new Operation.Put(ESTATE.moveKey(1000 + move), tooLong, 0));
@@ -152,7 +152,6 @@ class QuorumRolesIT {
         }
     }
 
-    /** A megabyte takes a busy disk its time. */
     private void writesInTheEnd(City city, Operation operation) {
         await().atMost(Duration.ofSeconds(90)).until(() -> wrote(city, operation));
     }

@@ -13,7 +13,8 @@ public record OtherEndpoints(
         @Override String tls,
         @Override Optional<String> user,
         @Override Optional<Path> passwordFile,
-        @Override Duration attempt)
+        @Override Duration attempt,
+        @Override int maxAnswer)
         implements QuorumSettings {
     OtherEndpoints(QuorumSettings settings, List<URI> members) {
         this(settings, members, settings.tls(), settings.user(), settings.passwordFile());
@@ -25,7 +26,7 @@ public record OtherEndpoints(
             String tls,
             Optional<String> user,
             Optional<Path> passwordFile) {
-        this(settings, members, tls, user, passwordFile, settings.attempt());
+        this(settings, members, tls, user, passwordFile, settings.attempt(), settings.maxAnswer());
     }
 
     @Override
@@ -35,16 +36,16 @@ public record OtherEndpoints(
 
     /** The same for answers that a busy machine takes long to read. */
     OtherEndpoints patient(Duration each) {
-        return new OtherEndpoints(settings, members, tls, user, passwordFile, each);
+        return new OtherEndpoints(settings, members, tls, user, passwordFile, each, maxAnswer);
+    }
+
+    /** The same where a test needs an answer that is too long: the usual limit takes a busy machine minutes to reach. */
+    public OtherEndpoints readingAtMost(int bytes) {
+        return new OtherEndpoints(settings, members, tls, user, passwordFile, attempt, bytes);
     }
 
     @Override
     public Duration avoid() {
         return settings.avoid();
-    }
-
-    @Override
-    public int maxAnswer() {
-        return settings.maxAnswer();
     }
 }
