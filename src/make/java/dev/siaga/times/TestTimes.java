@@ -17,7 +17,7 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /**
  * Writes a line for each test class into the folder that {@code SIAGA_TIMES} names: seconds, of them processor time, and how long it took until its
- * first test began. {@code tools/test-progress} makes a table of them.
+ * first test began. {@code tools/test-run} makes a table of them.
  */
 public final class TestTimes implements TestExecutionListener {
     private static final class Course {

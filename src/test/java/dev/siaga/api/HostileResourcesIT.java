@@ -99,9 +99,8 @@ class HostileResourcesIT {
                 used++;
             }
         }
-        System.out.printf(
-                "RESULT name=hostile-%s tries=%d refused_at_admission=%d refused_with_reason=%d used=%d%n",
-                plural, TRIES, refused, TRIES - refused - used, used);
+        System.out.println("RESULT name=hostile-%s tries=%d refused_at_admission=%d refused_with_reason=%d used=%d"
+                .formatted(plural, TRIES, refused, TRIES - refused - used, used));
         assertTrue(refused > TRIES / 10 && used > TRIES / 20, "the attack is too weak or too strong to tell anything");
     }
 

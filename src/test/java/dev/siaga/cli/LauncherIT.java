@@ -57,8 +57,8 @@ class LauncherIT {
         assertTrue(refused.err().startsWith("error: medan is no city"), refused.err());
         assertEquals(2, kubectl("siaga", "statsu").code());
 
-        System.out.printf(
-                "RESULT name=kubectl-siaga-status millis=%d%n", well.took().toMillis());
+        System.out.println("RESULT name=kubectl-siaga-status millis=%d"
+                .formatted(well.took().toMillis()));
         assertTrue(well.took().compareTo(QUICKLY) < 0, well::toString);
     }
 

@@ -34,7 +34,8 @@ class OperatorCacheIT {
 
             // Without "on" a JVM that can't use its cache would start as ever.
             double cached = started(operator, city, "-XX:AOTMode=on");
-            System.out.printf("RESULT name=operator-cache cpu_s=%.1f recording_cpu_s=%.1f%n", cached, recorded);
+            System.out.println(
+                    "RESULT name=operator-cache cpu_s=%.1f recording_cpu_s=%.1f".formatted(cached, recorded));
             assertTrue(cached < recorded, "a start from the cache took " + cached + " s");
         }
     }

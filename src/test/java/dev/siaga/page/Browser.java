@@ -174,7 +174,8 @@ public final class Browser implements AutoCloseable {
                 .filter(rule -> GRAVE.contains(rule.getImpact()))
                 .map(rule -> rule.getId() + ": " + rule.getNodes())
                 .toList();
-        System.out.printf("RESULT name=axe page=%s findings=%d serious=%d%n", name, found.size(), grave.size());
+        System.out.println(
+                "RESULT name=axe page=%s findings=%d serious=%d".formatted(name, found.size(), grave.size()));
         assertEquals(List.of(), grave);
     }
 

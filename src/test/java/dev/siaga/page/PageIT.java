@@ -177,7 +177,7 @@ class PageIT {
         Instant declared = Instant.now();
         browser.await(SOON, "#incident-orders-orders-orders-fail", "Orders fail in Bandung");
         Duration took = STRAIN.without(declared, Instant.now());
-        System.out.printf("RESULT name=page-shows-incident millis=%d%n", took.toMillis());
+        System.out.println("RESULT name=page-shows-incident millis=%d".formatted(took.toMillis()));
         assertTrue(took.compareTo(TWO_SECONDS) < 0, "shown after " + took);
 
         browser.await(SOON, "#incident-orders-orders-orders-fail", "in 2 min");

@@ -125,9 +125,9 @@ class CountsIT {
         double seconds = Duration.between(began, Instant.now()).toMillis() / 1000.0;
         double rangesPerSecond = (OperatorCity.running().quorumHandled("Range") - ranges) / seconds;
         double transactionsPerSecond = (OperatorCity.running().quorumHandled("Txn") - transactions) / seconds;
-        System.out.printf(
-                "RESULT name=counts-cost service_levels=1000 seconds=%.1f transactions_per_s=%.1f reads_per_s=%.1f document_chars=%d%n",
-                seconds, transactionsPerSecond, rangesPerSecond, length);
+        System.out.println(
+                "RESULT name=counts-cost service_levels=1000 seconds=%.1f transactions_per_s=%.1f reads_per_s=%.1f document_chars=%d"
+                        .formatted(seconds, transactionsPerSecond, rangesPerSecond, length));
         // Two cities tell at most five times a second each; the rest is for the operator's own.
         assertTrue(transactionsPerSecond < 12, transactionsPerSecond + " transactions a second");
         assertTrue(rangesPerSecond < 5, rangesPerSecond + " reads a second");

@@ -151,7 +151,7 @@ class PublicNamesIT {
         Permit.Primary permit = (Permit.Primary) permits.read(key).permit();
         assertFalse(gone.isBefore(permit.until()), "while the permit ran, the names stood");
         Duration late = STRAIN.without(permit.until(), gone);
-        System.out.printf("RESULT name=names-withdrawn after_permit_s=%.1f%n", late.toMillis() / 1000.0);
+        System.out.println("RESULT name=names-withdrawn after_permit_s=%.1f".formatted(late.toMillis() / 1000.0));
         assertTrue(late.compareTo(Duration.ofSeconds(5)) < 0, () -> "withdrawn after " + late);
         assertNotNull(endpoint("city").get(), "its own names are no claim to primacy");
     }
