@@ -21,7 +21,8 @@ public final class RestClients {
                 .baseUri(address)
                 // Comes after what a configuration of TLS says of it.
                 .httpClientOptionsCustomizer(options -> options.setSslHandshakeTimeout(handshake.toMillis())
-                        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS))
+                        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
+                        .setSslEngineOptions(new ChaChaFirst()))
                 .connectTimeout(connectTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .readTimeout(request.toMillis(), TimeUnit.MILLISECONDS)
                 .followRedirects(false)

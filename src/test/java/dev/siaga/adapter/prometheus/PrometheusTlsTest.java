@@ -1,8 +1,11 @@
 package dev.siaga.adapter.prometheus;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.siaga.adapter.ClientsOnly;
 import dev.siaga.adapter.prometheus.QueryAnswer.Samples;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +48,8 @@ class PrometheusTlsTest {
     Vertx vertx;
 
     private HttpsServer server;
+    private SSLParameters wishes;
+    private volatile String cipher;
 
     @BeforeEach
     void start() throws Exception {
@@ -54,9 +60,17 @@ class PrometheusTlsTest {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagerFactory(vertx).getKeyManagers(), null, null);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(context));
+        wishes = context.getDefaultSSLParameters();
+        wishes.setUseCipherSuitesOrder(false);
+        server.setHttpsConfigurator(new HttpsConfigurator(context) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                parameters.setSSLParameters(wishes);
+            }
+        });
         server.createContext("/", exchange -> {
             try (exchange) {
+                cipher = ((HttpsExchange) exchange).getSSLSession().getCipherSuite();
                 exchange.sendResponseHeaders(200, NOTHING.length);
                 exchange.getResponseBody().write(NOTHING);
             }
@@ -87,6 +101,22 @@ class PrometheusTlsTest {
     @Test
     void a_secret_that_holds_no_certificate_is_no_failure() {
         assertInstanceOf(Unreachable.class, ask(Optional.of("not a certificate")));
+    }
+
+    @Test
+    void one_that_lets_the_client_choose_gets_the_cheapest_cipher() {
+        assertInstanceOf(Samples.class, ask(Optional.of(authority.certificatePem())));
+
+        assertEquals("TLS_CHACHA20_POLY1305_SHA256", cipher);
+    }
+
+    @Test
+    void one_that_allows_only_AES_is_asked_with_that() {
+        wishes.setCipherSuites(new String[] {"TLS_AES_128_GCM_SHA256"});
+
+        assertInstanceOf(Samples.class, ask(Optional.of(authority.certificatePem())));
+
+        assertEquals("TLS_AES_128_GCM_SHA256", cipher);
     }
 
     private QueryAnswer ask(Optional<String> trusted) {
