@@ -2,7 +2,6 @@ package dev.siaga.lab;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** An API server needs up to 30 s to learn of a custom kind: after that was defined, and after each of its own starts. */
 public final class NewKinds {
@@ -18,20 +17,10 @@ public final class NewKinds {
 
     /** Writes again while that is the reason for a refusal. Any other failure is thrown at once. */
     public static void onceKnown(Runnable write) {
-        var refusal = new AtomicReference<RuntimeException>();
-        Patience.until("a write of a new kind", LEARNING, () -> taken(write, refusal), () -> ": " + refusal.get());
+        Patience.untilDone("a write of a new kind", LEARNING, write::run, NewKinds::unlearned);
     }
 
-    private static boolean taken(Runnable write, AtomicReference<RuntimeException> refusal) {
-        try {
-            write.run();
-            return true;
-        } catch (RuntimeException e) {
-            if (UNLEARNED.stream().noneMatch(String.valueOf(e.getMessage())::contains)) {
-                throw e;
-            }
-            refusal.set(e);
-            return false;
-        }
+    private static boolean unlearned(Throwable refusal) {
+        return UNLEARNED.stream().anyMatch(String.valueOf(refusal.getMessage())::contains);
     }
 }

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** How long something is waited for, not counting what the machine kept its work waiting; but never longer than three times that. */
@@ -14,6 +16,11 @@ public final class Patience {
     private static final Duration EVERY = Duration.ofMillis(250);
     /** A look that takes longer hangs. */
     private static final Duration TO_LOOK = Duration.ofSeconds(30);
+
+    /** Says by a failure that it didn't work, or doesn't hold. */
+    public interface Attempt {
+        void call() throws Exception;
+    }
 
     private final Duration atMost;
     private final Instant since = Instant.now();
@@ -51,6 +58,40 @@ public final class Patience {
                         },
                         Optional::isPresent)
                 .orElseThrow();
+    }
+
+    /** Tries again while a failure is one that time mends, and names the last one if that doesn't happen. */
+    public static void untilDone(String what, Duration atMost, Attempt attempt, Predicate<Throwable> passes) {
+        var last = new AtomicReference<Throwable>();
+        Callable<Boolean> done = () -> {
+            try {
+                attempt.call();
+                return true;
+            } catch (Exception | AssertionError failure) {
+                if (!passes.test(failure)) {
+                    throw failure;
+                }
+                last.set(failure);
+                return false;
+            }
+        };
+        until(what, atMost, done, () -> ": " + last.get());
+    }
+
+    /**
+     * Watches for a while, and fails at the first look that does. Awaitility's {@code during} begins again then, so it
+     * lets pass what breaks and heals.
+     */
+    public static void throughout(Duration time, Attempt assertion) {
+        var end = Instant.now().plus(time);
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(EVERY)
+                .atMost(time.plus(TO_LOOK.multipliedBy(2)))
+                .until(() -> {
+                    var last = Instant.now().isAfter(end);
+                    assertion.call();
+                    return last;
+                });
     }
 
     private Duration longest() {

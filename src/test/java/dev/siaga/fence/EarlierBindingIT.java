@@ -15,6 +15,7 @@ import dev.siaga.estate.GivenEstate;
 import dev.siaga.fence.GuardPart.Finding;
 import dev.siaga.fence.GuardedCity.Lock;
 import dev.siaga.lab.Force;
+import dev.siaga.lab.Patience;
 import dev.siaga.operator.OperatorClock;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
@@ -93,10 +94,7 @@ class EarlierBindingIT {
             return earlier() == null;
         });
 
-        await().during(Duration.ofSeconds(3)).atMost(GuardedCity.SOON).until(() -> {
-            assertGuarded(OWNER);
-            return true;
-        });
+        Patience.throughout(Duration.ofSeconds(3), () -> assertGuarded(OWNER));
         assertNotNull(bindings().withName(OWNER.bindingName()).get());
     }
 
@@ -104,9 +102,9 @@ class EarlierBindingIT {
     void ofTwoEstatesThatSharedABindingEachHasItsOwnAndOnlyTheOwnerTakesTheOldOneAway() {
         city.guard().ensure(namesake);
         awaitGuarded(NAMESAKE);
-        await().during(Duration.ofSeconds(4)).atMost(GuardedCity.SOON).until(() -> {
+        Patience.throughout(Duration.ofSeconds(4), () -> {
             city.guard().check(namesake);
-            return earlier() != null;
+            assertNotNull(earlier());
         });
         city.guard().remove(namesake);
         assertEquals(

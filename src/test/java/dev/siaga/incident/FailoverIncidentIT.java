@@ -14,6 +14,7 @@ import dev.siaga.api.v1alpha1.IncidentStatus;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.SampleEstate;
 import dev.siaga.app.WholeOperator;
+import dev.siaga.lab.Patience;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -137,9 +138,10 @@ class FailoverIncidentIT {
                         List.of(
                                 "bandung came back with 4096 bytes of log that it alone had; they were given up: what it committed after 2026-11-20T12:00:00Z until 2026-11-20T12:00:01Z, by its own clock"),
                         observed()));
-        await().during(Duration.ofSeconds(3))
-                .atMost(SOON)
-                .until(() -> incidents().getFirst().getSpec().observations().size() == 1);
+        Patience.throughout(
+                Duration.ofSeconds(3),
+                () -> assertEquals(
+                        1, incidents().getFirst().getSpec().observations().size()));
     }
 
     private List<String> observed() {

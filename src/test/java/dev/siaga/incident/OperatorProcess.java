@@ -18,9 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.awaitility.core.ThrowingRunnable;
 
 /**
  * The packaged operator as a process of its own, with its service account, so that it can be killed as a lost Node kills it. Unless told otherwise no
@@ -108,19 +106,8 @@ public final class OperatorProcess implements AutoCloseable {
     }
 
     /** Waits for what it is to do, also for its start. */
-    static void soon(ThrowingRunnable assertion) {
-        var wrong = new AtomicReference<Throwable>();
-        Patience.until("what the operator is to do", SOON, () -> holds(assertion, wrong), () -> ": " + wrong.get());
-    }
-
-    private static boolean holds(ThrowingRunnable assertion, AtomicReference<Throwable> wrong) {
-        try {
-            assertion.run();
-            return true;
-        } catch (Throwable e) {
-            wrong.set(e);
-            return false;
-        }
+    static void soon(Patience.Attempt assertion) {
+        Patience.untilDone("what the operator is to do", SOON, assertion, _ -> true);
     }
 
     public long pid() {

@@ -1,12 +1,15 @@
 package dev.siaga.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class PatienceTest {
@@ -32,6 +35,27 @@ class PatienceTest {
 
         assertTrue(failed.getMessage().startsWith("rain did not come within "), failed::getMessage);
         assertTrue(failed.getMessage().endsWith("; the sun shines"), failed::getMessage);
+    }
+
+    @Test
+    void what_breaks_once_and_heals_fails_a_watch() {
+        var looks = new AtomicInteger();
+
+        var failed = assertThrows(
+                AssertionError.class,
+                () -> Patience.throughout(Duration.ofMinutes(1), () -> assertNotEquals(2, looks.incrementAndGet())));
+
+        assertEquals(2, looks.get(), failed::getMessage);
+    }
+
+    @Test
+    void a_watch_ends_with_a_look_that_began_after_its_time() {
+        var begun = Instant.now();
+        var lastLook = new AtomicReference<Instant>();
+
+        Patience.throughout(SHORT, () -> lastLook.set(Instant.now()));
+
+        assertTrue(lastLook.get().isAfter(begun.plus(SHORT)));
     }
 
     @Test

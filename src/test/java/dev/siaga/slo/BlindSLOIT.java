@@ -1,6 +1,5 @@
 package dev.siaga.slo;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.api.v1alpha1.IncidentSpec;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
 import dev.siaga.app.WholeOperator;
+import dev.siaga.lab.Patience;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.time.Duration;
@@ -71,7 +71,7 @@ class BlindSLOIT extends MeasuredService {
         prometheus.kill();
         slo.awaitConditions("Evaluated False");
 
-        await().during(Duration.ofSeconds(12)).atMost(SOON).untilAsserted(() -> {
+        Patience.throughout(Duration.ofSeconds(12), () -> {
             assertEquals(before.since(), slo.status().firing().since());
             assertEquals("Burning True SEV2", slo.words("Burning"));
             assertEquals("ReleaseAllowed False Burning", slo.words("ReleaseAllowed"));
@@ -86,7 +86,7 @@ class BlindSLOIT extends MeasuredService {
 
         slo.awaitConditions("Evaluated False", "Burning Unknown", "ReleaseAllowed Unknown");
         AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False NoTraffic", slo.words("Evaluated")));
-        await().during(Duration.ofSeconds(6)).atMost(SOON).untilAsserted(() -> {
+        Patience.throughout(Duration.ofSeconds(6), () -> {
             assertEquals("Evaluated False NoTraffic", slo.words("Evaluated"));
             assertEquals(List.of(), slo.incidents());
         });

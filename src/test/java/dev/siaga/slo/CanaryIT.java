@@ -1,11 +1,11 @@
 package dev.siaga.slo;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.prometheus.MetricsPage;
 import dev.siaga.app.WholeOperator;
+import dev.siaga.lab.Patience;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class CanaryIT extends MeasuredService {
         page.add(series("canary", 500), 1);
 
         AppliedSlo.soon().until(() -> prometheus.ask(series("canary", 500)) == 1);
-        await().during(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        Patience.throughout(Duration.ofSeconds(10), () -> {
             assertEquals("CanaryHealthy Unknown NotProven", slo.words("CanaryHealthy"));
             assertEquals("ReleaseAllowed True BudgetLeft", slo.words("ReleaseAllowed"));
         });

@@ -1,6 +1,5 @@
 package dev.siaga.slo;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +17,7 @@ import dev.siaga.app.OperatorCity;
 import dev.siaga.app.SampleEstate;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.estate.EstateRegistry;
+import dev.siaga.lab.Patience;
 import dev.siaga.operator.PrometheusSecrets;
 import dev.siaga.rules.slo.Alarm;
 import io.quarkus.test.junit.QuarkusTest;
@@ -193,7 +193,7 @@ class GlobalSLOIT {
         other.traffic().failing(0);
         AppliedSlo.soon()
                 .untilAsserted(() -> assertEquals("Evaluated False QuorumUnreachable", slo.words("Evaluated")));
-        await().during(Duration.ofSeconds(15)).atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        Patience.throughout(Duration.ofSeconds(15), () -> {
             assertEquals("Burning True SEV2", slo.words("Burning"));
             assertEquals("BudgetAvailable Unknown NotMeasured", slo.words("BudgetAvailable"));
             assertEquals(null, burns().getFirst().calmSince());

@@ -1,6 +1,5 @@
 package dev.siaga.slo;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.api.v1alpha1.IncidentSpec;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
 import dev.siaga.app.WholeOperator;
+import dev.siaga.lab.Patience;
 import dev.siaga.lab.Strain;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -83,7 +83,7 @@ class ServiceSLOIT extends MeasuredService {
 
         page.restart();
 
-        await().during(Duration.ofSeconds(6)).atMost(SOON).untilAsserted(() -> {
+        Patience.throughout(Duration.ofSeconds(6), () -> {
             assertEquals("Burning False NoTierFires", slo.words("Burning"));
             assertTrue(slo.status().budget().remainingRatio() > 0.99);
         });

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
+import dev.siaga.lab.Patience;
 import dev.siaga.lab.client.Journal;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -76,6 +77,17 @@ public abstract class Databases implements AutoCloseable {
     public final Optional<DatabaseMember> primary() {
         var primaries = primaries();
         return primaries.size() == 1 ? Optional.of(primaries.getFirst()) : Optional.empty();
+    }
+
+    /** Fails if another city shows a primary within some loops of Patroni, for however short a time. */
+    final void watchNoPrimaryOutside(City city) {
+        Patience.throughout(Duration.ofSeconds(8), () -> {
+            for (DatabaseMember primary : primaries()) {
+                if (!primary.city().equals(city)) {
+                    throw new AssertionError(primary.city() + " has a primary, though only " + city + " may");
+                }
+            }
+        });
     }
 
     /** The ids of the rows that the estate's primary holds. */

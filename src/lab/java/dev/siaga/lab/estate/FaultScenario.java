@@ -10,6 +10,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.lab.Layout;
+import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.client.Attempt;
 import dev.siaga.lab.maker.Maker;
@@ -204,15 +205,8 @@ abstract class FaultScenario {
 
     /** The city's own client goes on writing for a while, in the same city under the same epoch. */
     void awaitNothingMovesFor(Duration time) {
-        await("nothing moves")
-                .pollInterval(Duration.ofSeconds(1))
-                .during(time)
-                .atMost(time.plus(PATIENCE))
-                .until(() -> {
-                    assertNothingMoved();
-                    return true;
-                });
-        assertEquals(old, running.estate().primary().orElseThrow().city());
+        Patience.throughout(time, this::assertNothingMoved);
+        assertEquals(old, running.estate().awaitPrimary().city());
     }
 
     void assertNothingMoved() {

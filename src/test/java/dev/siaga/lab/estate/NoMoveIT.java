@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.wire.Fields;
+import dev.siaga.lab.Patience;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -78,9 +79,9 @@ class NoMoveIT extends FaultScenario {
         setQuorum("{\"name\": \"SIAGA_QUORUM_ENDPOINTS\", \"value\": \"https://127.0.0.1:1\"}");
         running().until("the new replica to say what it lacks", PATIENCE, this::newReplicaLacksOnlyPermits);
         // Longer than a permit lasts, and than a kubelet needs to see that a Pod is ready.
-        await().during(Duration.ofSeconds(15))
-                .atMost(PATIENCE)
-                .untilAsserted(() -> assertEquals(
+        Patience.throughout(
+                Duration.ofSeconds(15),
+                () -> assertEquals(
                         Set.copyOf(before),
                         replicas(true).map(pod -> pod.getMetadata().getName()).collect(toSet())));
         setQuorum("{\"name\": \"SIAGA_QUORUM_ENDPOINTS\", \"$patch\": \"delete\"}");

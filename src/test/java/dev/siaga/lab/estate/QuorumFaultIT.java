@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.lab.City;
+import dev.siaga.lab.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,16 +88,8 @@ class QuorumFaultIT extends FaultScenario {
         lab().operator(old().name()).kill();
 
         var unguarded = Instant.now();
-        await("writes go on though nobody renews a permit")
-                .pollInterval(Duration.ofSeconds(1))
-                .during(Duration.ofSeconds(15))
-                .atMost(PATIENCE)
-                .until(() -> running()
-                        .estate()
-                        .primary()
-                        .filter(p -> p.city().equals(old()))
-                        .isPresent());
-        assertNoHandover(begun());
+        Patience.throughout(Duration.ofSeconds(15), () -> assertNoHandover(begun()));
+        assertEquals(old(), running().estate().awaitPrimary().city());
         assertTrue(running().judges().journal(old()).acceptedSince(unguarded));
         assertUnnoticed();
 

@@ -1,6 +1,5 @@
 package dev.siaga.lab.estate;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -144,10 +143,8 @@ class SoundnessIT extends FaultScenario {
                         "timeout 40 $SIAGA_PATRONI/bin/patronictl -c $PATRONI_HOME/patroni.yml promote-cluster $SCOPE --force"));
         assertTrue(refusal.getMessage().contains("Failed to promote orders-db cluster"), refusal.getMessage());
 
-        await("nothing to be promoted")
-                .during(Duration.ofSeconds(8))
-                .atMost(Duration.ofSeconds(12))
-                .until(() -> running().estate().isStreaming(old()));
+        running().estate().watchNoPrimaryOutside(old());
+        running().estate().awaitStreaming(old(), PATIENCE);
         assertNothingMoved();
         tell("promoted-by-hand");
     }

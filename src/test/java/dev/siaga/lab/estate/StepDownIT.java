@@ -1,6 +1,5 @@
 package dev.siaga.lab.estate;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -89,10 +88,8 @@ class StepDownIT extends FaultScenario {
         var refusal = assertThrows(KubernetesClientException.class, () -> removeStandbyConfiguration(city));
         assertTrue(refusal.getMessage().contains("siaga-primacy"), refusal.getMessage());
 
-        await("nothing to be promoted")
-                .during(Duration.ofSeconds(8))
-                .atMost(Duration.ofSeconds(12))
-                .until(() -> running().estate().isStreaming(old()));
+        running().estate().watchNoPrimaryOutside(old());
+        running().estate().awaitStreaming(old(), PATIENCE);
         assertNothingMoved();
         tell("promoted-past-patroni", longestOutage(begun()));
     }

@@ -1,6 +1,5 @@
 package dev.siaga.lab.estate;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -147,15 +146,8 @@ class SwitchoverIT extends FaultScenario {
     }
 
     private void staysAt(City city, int moves) {
-        await("the primary to stay where it is")
-                .during(Duration.ofSeconds(8))
-                .atMost(Duration.ofSeconds(12))
-                .until(() -> running()
-                                .estate()
-                                .primary()
-                                .map(DatabaseMember::city)
-                                .filter(city::equals)
-                                .isPresent()
-                        && moves() == moves);
+        running().estate().watchNoPrimaryOutside(city);
+        assertEquals(city, running().estate().awaitPrimary().city());
+        assertEquals(moves, moves(), "moves of the primary");
     }
 }
