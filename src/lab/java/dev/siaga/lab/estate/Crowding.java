@@ -65,6 +65,12 @@ record Crowding(PlacedCity at) {
         return pod.get();
     }
 
+    /** A change of the template replaces the members again: later scenarios in this estate count on that. */
+    void undo() {
+        at.changeMembers("""
+                [{"op": "replace", "path": "/spec/updateStrategy", "value": {"type": "RollingUpdate"}}]""");
+    }
+
     private void awaitStreaming() {
         at.running()
                 .until(

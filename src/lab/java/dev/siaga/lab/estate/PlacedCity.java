@@ -71,6 +71,24 @@ record PlacedCity(RunningEstate running, City city) {
                 .toList();
     }
 
+    /** Changes their StatefulSet by a JSON patch. Ends when the members run with that, and the estate is whole. */
+    void changeMembers(String patch) {
+        var set = client().apps().statefulSets().inNamespace(Estate.NAMESPACE).withName("orders-db-" + city);
+        set.patch(PatchContext.of(PatchType.JSON), patch);
+        running.until("the members of " + city + " to be replaced", FaultScenario.PATIENCE, () -> {
+            var now = set.get();
+            var status = now.getStatus();
+            return now.getMetadata().getGeneration().equals(status.getObservedGeneration())
+                    && status.getCurrentRevision().equals(status.getUpdateRevision())
+                    && now.getSpec().getReplicas().equals(status.getUpdatedReplicas())
+                    && now.getSpec().getReplicas().equals(status.getReadyReplicas());
+        });
+        running.until(
+                "the estate to be whole",
+                FaultScenario.PATIENCE,
+                () -> running.settled().isPresent());
+    }
+
     PodDisruptionBudget budget(String name) {
         return client().policy()
                 .v1()

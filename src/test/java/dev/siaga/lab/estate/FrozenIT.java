@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -109,7 +107,8 @@ class FrozenIT extends FaultScenario {
     @Fault("frozen-members-expelled")
     void members_without_a_probe_are_told_of_and_removed_by_the_operator_before_their_city_gives_primacy_up() {
         var city = old();
-        changeProbe(city, "[{\"op\": \"remove\", \"path\": \"%s\"}]".formatted(PROBE));
+        var at = new PlacedCity(running(), city);
+        at.changeMembers("[{\"op\": \"remove\", \"path\": \"%s\"}]".formatted(PROBE));
         running().until("the warning", PATIENCE, () -> fences.is(city, "FreezeCovered", "False"));
         assertTrue(fences.is(city, "Fenced", "True"), "it is a warning only");
         giveUpSoon();
@@ -121,8 +120,7 @@ class FrozenIT extends FaultScenario {
 
         frozen.forEach(this::wake);
         assertEquals(primary, running().settle(), "the city that was frozen becomes standby");
-        changeProbe(
-                city,
+        at.changeMembers(
                 "[{\"op\": \"add\", \"path\": \"%s\", \"value\": {\"httpGet\": {\"path\": \"/liveness\", \"port\": \"patroni\"}, \"periodSeconds\": 1, \"timeoutSeconds\": 2, \"failureThreshold\": 3, \"terminationGracePeriodSeconds\": 1}}]"
                         .formatted(PROBE));
         running().until("the warning to go", PATIENCE, () -> fences.is(city, "FreezeCovered", "True"));
@@ -173,29 +171,5 @@ class FrozenIT extends FaultScenario {
                 running().judges().probe().dualWriterMillis(),
                 settled);
         assertTrue(moves <= 1, () -> "it moved " + moves + " times");
-    }
-
-    /** Ends when the members run with what was changed. */
-    private void changeProbe(City city, String patch) {
-        var statefulSet = lab().city(city.name())
-                .client()
-                .apps()
-                .statefulSets()
-                .inNamespace(Estate.NAMESPACE)
-                .withName("orders-db-" + city);
-        statefulSet.patch(PatchContext.of(PatchType.JSON), patch);
-        running().until("the members of " + city + " to be replaced", PATIENCE, () -> {
-            var now = statefulSet.get();
-            var status = now.getStatus();
-            return now.getMetadata().getGeneration().equals(status.getObservedGeneration())
-                    && status.getCurrentRevision().equals(status.getUpdateRevision())
-                    && Integer.valueOf(2).equals(status.getUpdatedReplicas())
-                    && Integer.valueOf(2).equals(status.getReadyReplicas());
-        });
-        running()
-                .until(
-                        "the estate to be whole",
-                        PATIENCE,
-                        () -> running().settled().isPresent());
     }
 }

@@ -68,7 +68,8 @@ class PlacementIT extends FaultScenario {
         var city = others().getLast();
         var at = at(city);
         var cause = "crowded/%s/orders/members".formatted(city);
-        var standby = new Crowding(at).bringAbout();
+        var crowding = new Crowding(at);
+        var standby = crowding.bringAbout();
         at.until("Placed", "False", "TooFewNodes");
         running()
                 .until(
@@ -107,6 +108,7 @@ class PlacementIT extends FaultScenario {
         running().until("a budget again", PATIENCE, () -> at.budget("orders-members") != null);
         assertNothingMoved();
         tell("members-apart", allowed);
+        crowding.undo();
     }
 
     @Test
@@ -138,6 +140,12 @@ class PlacementIT extends FaultScenario {
         offerShop("{\"spec\": {\"services\": null}}");
         running().until("no budget without a service", PATIENCE, () -> at.budget("orders-shop-main") == null);
         assertNothingMoved();
+        // They would run, and be started after each power cut, in all later scenarios of this estate.
+        for (City city : City.ALL) {
+            var deployments = client(city).apps().deployments().inNamespace(Estate.NAMESPACE);
+            List.of("shop-main", "shop-backup")
+                    .forEach(name -> deployments.withName(name).delete());
+        }
     }
 
     private int ready(PlacedCity at) {
