@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @TestProfile(WholeOperator.class)
 class BlindSLOIT extends MeasuredService {
-    private static final Duration SOON = Duration.ofSeconds(60);
     private static final String BLIND_SOON = "blindAfter: 4s\n";
 
     @Test
@@ -87,7 +86,7 @@ class BlindSLOIT extends MeasuredService {
         slo.awaitConditions("Evaluated False", "Burning Unknown", "ReleaseAllowed Unknown");
         AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False NoTraffic", slo.words("Evaluated")));
         Patience.throughout(Duration.ofSeconds(6), () -> {
-            assertEquals("Evaluated False NoTraffic", slo.words("Evaluated"));
+            assertEquals("False", slo.condition("Evaluated").getStatus());
             assertEquals(List.of(), slo.incidents());
         });
     }

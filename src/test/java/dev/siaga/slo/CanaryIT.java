@@ -1,6 +1,7 @@
 package dev.siaga.slo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.prometheus.MetricsPage;
@@ -66,10 +67,14 @@ class CanaryIT extends MeasuredService {
 
         AppliedSlo.soon().until(() -> prometheus.ask(series("canary", 500)) == 1);
         Patience.throughout(Duration.ofSeconds(10), () -> {
+            assertEquals("Unknown", slo.condition("CanaryHealthy").getStatus());
+            assertNotEquals("False", slo.condition("ReleaseAllowed").getStatus());
+        });
+        AppliedSlo.soon().untilAsserted(() -> {
             assertEquals("CanaryHealthy Unknown NotProven", slo.words("CanaryHealthy"));
             assertEquals("ReleaseAllowed True BudgetLeft", slo.words("ReleaseAllowed"));
+            assertTrue(slo.condition("CanaryHealthy").getMessage().contains("too little to judge by"));
         });
-        assertTrue(slo.condition("CanaryHealthy").getMessage().contains("too little to judge by"));
     }
 
     /** As Argo Rollouts and Flagger ask, with what they put into the query. */

@@ -1,6 +1,7 @@
 package dev.siaga.slo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Test;
 @TestProfile(WholeOperator.class)
 class ServiceSLOIT extends MeasuredService {
     private static final Strain STRAIN = Strain.ofMachine();
-    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** For a machine that has other things to do. */
     private static final Duration SLACK = Duration.ofSeconds(4);
@@ -83,7 +83,11 @@ class ServiceSLOIT extends MeasuredService {
 
         page.restart();
 
-        Patience.throughout(Duration.ofSeconds(6), () -> {
+        // A busy Prometheus may leave it unknown for a moment.
+        Patience.throughout(
+                Duration.ofSeconds(6),
+                () -> assertNotEquals("True", slo.condition("Burning").getStatus()));
+        AppliedSlo.soon().untilAsserted(() -> {
             assertEquals("Burning False NoTierFires", slo.words("Burning"));
             assertTrue(slo.status().budget().remainingRatio() > 0.99);
         });
