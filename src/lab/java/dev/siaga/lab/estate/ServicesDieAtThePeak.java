@@ -12,15 +12,16 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * 6. The primary city's services die at its busiest time. The next city has two instances, which refuse what is too much for them, and needs eight at least: 30
- * requests a second of its own and 60 of the other city make nine, where one instance carries 10. On a busy machine customers are late, and make fewer.
+ * 6. The primary city's services die at its busiest time. The next city has two instances, which refuse what is too
+ * much for them, and needs five: 30 requests a second of its own and 60 of the other city, where one instance carries
+ * 18. Its own must fit into two, since Siaga takes no instance away that the measured load needs.
  */
 record ServicesDieAtThePeak() implements Scenario {
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
     private static final int FEW = 2;
-    private static final int ENOUGH = 8;
+    private static final int ENOUGH = 5;
     private static final int MORE_CUSTOMERS = 30;
-    /** How many requests a second one instance takes before it refuses: two would refuse, eight are far from it. */
+    /** How many requests a second one instance takes before it refuses: two would refuse, five are far from it. */
     private static final int BEARS = 40;
 
     private static final Duration DOWN_AFTER = Duration.ofSeconds(20);
@@ -32,7 +33,7 @@ record ServicesDieAtThePeak() implements Scenario {
               "backup": {"matchLabels": {"app.kubernetes.io/name": "api", "app.kubernetes.io/component": "backup"}, "port": 8080},
               "check": {"path": "/healthz", "every": "1s", "within": "900ms"}%s}]}}""";
     private static final String SCALE =
-            ", \"scale\": {\"kind\": \"Deployment\", \"name\": \"api-main\", \"requestsPerReplica\": 10, \"maxReplicas\": 12}";
+            ", \"scale\": {\"kind\": \"Deployment\", \"name\": \"api-main\", \"requestsPerReplica\": 18, \"maxReplicas\": 12}";
 
     @Override
     public String name() {
