@@ -189,7 +189,8 @@ public class RoomKeeper {
             });
             wanted.forEach((scale, needs) -> mine.floors()
                     .hold(scale, needs, now)
-                    .ifPresent(change -> reports.changed(key, city, scale, change, why(sights, scale))));
+                    .ifPresent(change -> reports.changed(
+                            key, city, scale, change, why(sights, scale, change.to() > change.from()))));
             Map<String, Integer> held = new HashMap<>();
             sights.keySet()
                     .forEach(service -> held.put(service.name(), mine.floors().held(who(key, service))));
@@ -206,7 +207,7 @@ public class RoomKeeper {
         return estates.self() + "/" + key.policy() + "/" + service.name();
     }
 
-    private static String why(Map<TrafficPlan.Service, RoomSight> sights, Scale scale) {
+    static String why(Map<TrafficPlan.Service, RoomSight> sights, Scale scale, boolean grows) {
         return sights.entrySet().stream()
                 .filter(entry -> entry.getKey()
                         .scale()
@@ -217,7 +218,7 @@ public class RoomKeeper {
                 .map(entry -> RoomFinding.of(entry.getKey(), entry.getValue(), false, Optional.empty())
                         .message())
                 .findFirst()
-                .orElse("users have left");
+                .orElse(grows ? "the measured load needs them" : "users have left");
     }
 
     private List<Finding> findings(EstateKey key, Kept mine, Map<TrafficPlan.Service, RoomSight> sights) {
