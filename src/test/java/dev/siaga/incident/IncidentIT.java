@@ -17,6 +17,7 @@ import dev.siaga.api.v1alpha1.IncidentStatus;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.incident.desk.IncidentDesk;
+import dev.siaga.lab.Patience;
 import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Declaring;
@@ -40,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -412,7 +412,7 @@ class IncidentIT {
                 .toList();
     }
 
-    private static void soon(ThrowingRunnable assertion) {
-        await().ignoreExceptions().atMost(SOON).untilAsserted(assertion);
+    private static void soon(Patience.Attempt assertion) {
+        Patience.untilDone("what the operator is to do", SOON, assertion, _ -> true);
     }
 }

@@ -2,7 +2,6 @@ package dev.siaga.incident;
 
 import static dev.siaga.incident.IncidentCity.deed;
 import static dev.siaga.incident.IncidentCity.stamp;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -11,12 +10,12 @@ import dev.siaga.adapter.notify.Pager;
 import dev.siaga.adapter.notify.Receiver;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
+import dev.siaga.lab.Patience;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +71,7 @@ class PagesIT {
         return pager;
     }
 
-    private static void soon(ThrowingRunnable assertion) {
-        await().ignoreExceptions().atMost(SOON).untilAsserted(assertion);
+    private static void soon(Patience.Attempt assertion) {
+        Patience.untilDone("what the operator is to do", SOON, assertion, _ -> true);
     }
 }

@@ -2,7 +2,6 @@ package dev.siaga.incident;
 
 import static dev.siaga.incident.IncidentCity.deed;
 import static dev.siaga.incident.IncidentCity.stamp;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,12 +11,12 @@ import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.incident.resource.Origin;
+import dev.siaga.lab.Patience;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,7 +77,7 @@ class RestoredIncidentIT {
                 .toList();
     }
 
-    private static void soon(ThrowingRunnable assertion) {
-        await().ignoreExceptions().atMost(SOON).untilAsserted(assertion);
+    private static void soon(Patience.Attempt assertion) {
+        Patience.untilDone("what the operator is to do", SOON, assertion, _ -> true);
     }
 }

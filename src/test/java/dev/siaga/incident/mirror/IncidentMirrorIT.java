@@ -24,6 +24,7 @@ import dev.siaga.incident.IncidentCity;
 import dev.siaga.incident.NotDeclaredYet;
 import dev.siaga.incident.desk.IncidentDesk;
 import dev.siaga.incident.resource.Origin;
+import dev.siaga.lab.Patience;
 import dev.siaga.operator.Refusals;
 import dev.siaga.quorum.IncidentStore;
 import dev.siaga.quorum.IncidentStore.Held;
@@ -47,7 +48,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -346,7 +346,7 @@ class IncidentMirrorIT {
                 .toList();
     }
 
-    private static void soon(ThrowingRunnable assertion) {
-        await().ignoreExceptions().atMost(SOON).untilAsserted(assertion);
+    private static void soon(Patience.Attempt assertion) {
+        Patience.untilDone("what the operator is to do", SOON, assertion, _ -> true);
     }
 }
