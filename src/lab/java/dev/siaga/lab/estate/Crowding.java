@@ -31,7 +31,7 @@ record Crowding(PlacedCity at) {
         // The anti-affinity of a Pod that runs keeps others away too.
         for (String member : List.of("replica", "standby_leader")) {
             replace(at.member(member).getMetadata().getName());
-            awaitStreaming();
+            at.untilWhole();
         }
         String node = at.member("standby_leader").getSpec().getNodeName();
         var pod = client.pods()
@@ -56,7 +56,7 @@ record Crowding(PlacedCity at) {
                         () -> Optional.ofNullable(pod.get())
                                 .filter(p -> node.equals(p.getSpec().getNodeName()))
                                 .isPresent());
-        awaitStreaming();
+        at.untilWhole();
         sets().withName(set().getMetadata().getName())
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
@@ -69,14 +69,6 @@ record Crowding(PlacedCity at) {
     void undo() {
         at.changeMembers("""
                 [{"op": "replace", "path": "/spec/updateStrategy", "value": {"type": "RollingUpdate"}}]""");
-    }
-
-    private void awaitStreaming() {
-        at.running()
-                .until(
-                        "the estate to be whole",
-                        FaultScenario.PATIENCE,
-                        () -> at.running().settled().isPresent());
     }
 
     private NonNamespaceOperation<StatefulSet, StatefulSetList, RollableScalableResource<StatefulSet>> sets() {

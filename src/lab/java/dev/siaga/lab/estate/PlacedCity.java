@@ -83,6 +83,10 @@ record PlacedCity(RunningEstate running, City city) {
                     && now.getSpec().getReplicas().equals(status.getUpdatedReplicas())
                     && now.getSpec().getReplicas().equals(status.getReadyReplicas());
         });
+        untilWhole();
+    }
+
+    void untilWhole() {
         running.until(
                 "the estate to be whole",
                 FaultScenario.PATIENCE,
