@@ -103,12 +103,12 @@ final class Play {
         List.of(parts).forEach(part -> lab().outage(city, part).end());
     }
 
-    /** Waits for what is promised, and judges whether it came in time. */
+    /** Waits for what is promised, and judges whether it came in time after the step before. The figure counts from the last act. */
     void promised(String what, String key, Duration atMost, Callable<Boolean> condition) {
         var kept = comes(atMost, condition);
         var after = Duration.between(fault, Instant.now()).toMillis() / 1000.0;
         progress.say("%s after %.1f s: %s".formatted(kept ? "KEPT" : "NOT KEPT", after, what));
-        verdict.expect(what + ", s", key, after, "within " + atMost.toSeconds(), kept);
+        verdict.expect(what + ", s", key, after, "within %d of the step before".formatted(atMost.toSeconds()), kept);
     }
 
     /** The same for clients of a city who are to be served by one place; what counts is when it first answered them. */
