@@ -83,15 +83,37 @@ public final class Patience {
      * lets pass what breaks and heals.
      */
     public static void throughout(Duration time, Attempt assertion) {
+        throughout(time, EVERY, assertion);
+    }
+
+    /** The same for a look that costs much, and sees what it has missed. */
+    public static void throughout(Duration time, Duration every, Attempt assertion) {
         var end = Instant.now().plus(time);
         await().pollDelay(Duration.ZERO)
-                .pollInterval(EVERY)
+                .pollInterval(every)
                 .atMost(time.plus(TO_LOOK.multipliedBy(2)))
                 .until(() -> {
                     var last = Instant.now().isAfter(end);
                     assertion.call();
                     return last;
                 });
+    }
+
+    /**
+     * Waits until a condition has held for a time without a break, as it may have one on a busy machine. For what must
+     * never happen the condition throws: that fails at once.
+     */
+    public static void untilSteady(String what, Duration time, Duration atMost, Callable<Boolean> condition) {
+        var since = new AtomicReference<Instant>();
+        until("%s for %d s in a row".formatted(what, time.toSeconds()), atMost, () -> {
+            var now = Instant.now();
+            if (!condition.call()) {
+                since.set(null);
+                return false;
+            }
+            since.compareAndSet(null, Instant.now());
+            return now.isAfter(since.get().plus(time));
+        });
     }
 
     private Duration longest() {

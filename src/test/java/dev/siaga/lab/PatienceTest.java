@@ -59,6 +59,27 @@ class PatienceTest {
     }
 
     @Test
+    void what_is_to_be_steady_begins_its_time_again_after_a_break() {
+        var looks = new AtomicInteger();
+
+        Patience.untilSteady("calm", SHORT, Duration.ofMinutes(1), () -> looks.incrementAndGet() != 2);
+
+        assertEquals(4, looks.get(), "the time begins at the third look, and is over at the next");
+    }
+
+    @Test
+    void what_breaks_again_and_again_is_not_steady() {
+        var looks = new AtomicInteger();
+
+        var failed = assertThrows(
+                AssertionError.class,
+                () -> Patience.untilSteady(
+                        "calm", Duration.ofSeconds(1), SHORT, () -> looks.incrementAndGet() % 2 == 0));
+
+        assertTrue(failed.getMessage().startsWith("calm for 1 s in a row did not come"), failed::getMessage);
+    }
+
+    @Test
     void a_look_that_fails_is_told_as_it_failed() {
         var failed = assertThrows(
                 IllegalStateException.class,

@@ -7,6 +7,7 @@ import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentSpec;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
+import dev.siaga.lab.Patience;
 import dev.siaga.lab.SecretRole;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
@@ -20,6 +21,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.awaitility.core.ConditionFactory;
 
 /** A ServiceSLO named api in a namespace of its own, evaluated every second, and what the operator says of it. */
@@ -137,6 +139,10 @@ record AppliedSlo(KubernetesClient admin, String namespace, URI prometheus) {
 
     static ConditionFactory soon() {
         return await().ignoreException(NullPointerException.class).atMost(SOON).pollInterval(Duration.ofMillis(200));
+    }
+
+    static void steady(String what, Duration time, Callable<Boolean> condition) {
+        Patience.untilSteady(what, time, SOON, condition);
     }
 
     void create(String manifest) {

@@ -85,9 +85,10 @@ class BlindSLOIT extends MeasuredService {
 
         slo.awaitConditions("Evaluated False", "Burning Unknown", "ReleaseAllowed Unknown");
         AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False NoTraffic", slo.words("Evaluated")));
-        Patience.throughout(Duration.ofSeconds(6), () -> {
+        AppliedSlo.steady("the reason NoTraffic", Duration.ofSeconds(6), () -> {
             assertEquals("False", slo.condition("Evaluated").getStatus());
             assertEquals(List.of(), slo.incidents());
+            return slo.words("Evaluated").equals("Evaluated False NoTraffic");
         });
     }
 

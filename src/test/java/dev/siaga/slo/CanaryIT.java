@@ -2,11 +2,9 @@ package dev.siaga.slo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.prometheus.MetricsPage;
 import dev.siaga.app.WholeOperator;
-import dev.siaga.lab.Patience;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.io.IOException;
@@ -66,14 +64,12 @@ class CanaryIT extends MeasuredService {
         page.add(series("canary", 500), 1);
 
         AppliedSlo.soon().until(() -> prometheus.ask(series("canary", 500)) == 1);
-        Patience.throughout(Duration.ofSeconds(10), () -> {
+        AppliedSlo.steady("a canary that isn't proven, and budget left", Duration.ofSeconds(10), () -> {
             assertEquals("Unknown", slo.condition("CanaryHealthy").getStatus());
             assertNotEquals("False", slo.condition("ReleaseAllowed").getStatus());
-        });
-        AppliedSlo.soon().untilAsserted(() -> {
-            assertEquals("CanaryHealthy Unknown NotProven", slo.words("CanaryHealthy"));
-            assertEquals("ReleaseAllowed True BudgetLeft", slo.words("ReleaseAllowed"));
-            assertTrue(slo.condition("CanaryHealthy").getMessage().contains("too little to judge by"));
+            return slo.words("CanaryHealthy").equals("CanaryHealthy Unknown NotProven")
+                    && slo.words("ReleaseAllowed").equals("ReleaseAllowed True BudgetLeft")
+                    && slo.condition("CanaryHealthy").getMessage().contains("too little to judge by");
         });
     }
 

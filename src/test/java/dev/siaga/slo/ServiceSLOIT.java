@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.api.v1alpha1.IncidentSpec;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
 import dev.siaga.app.WholeOperator;
-import dev.siaga.lab.Patience;
 import dev.siaga.lab.Strain;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -84,12 +83,12 @@ class ServiceSLOIT extends MeasuredService {
         page.restart();
 
         // A busy Prometheus may leave it unknown for a moment.
-        Patience.throughout(
-                Duration.ofSeconds(6),
-                () -> assertNotEquals("True", slo.condition("Burning").getStatus()));
-        AppliedSlo.soon().untilAsserted(() -> {
-            assertEquals("Burning False NoTierFires", slo.words("Burning"));
-            assertTrue(slo.status().budget().remainingRatio() > 0.99);
+        AppliedSlo.steady("no tier that fires, and the whole budget", Duration.ofSeconds(6), () -> {
+            assertNotEquals("True", slo.condition("Burning").getStatus());
+            var budget = slo.status().budget();
+            return slo.words("Burning").equals("Burning False NoTierFires")
+                    && budget != null
+                    && budget.remainingRatio() > 0.99;
         });
     }
 

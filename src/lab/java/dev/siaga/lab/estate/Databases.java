@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -79,14 +80,20 @@ public abstract class Databases implements AutoCloseable {
         return primaries.size() == 1 ? Optional.of(primaries.getFirst()) : Optional.empty();
     }
 
-    /** Fails if another city shows a primary within some loops of Patroni, for however short a time. */
-    final void watchNoPrimaryOutside(City city) {
-        Patience.throughout(Duration.ofSeconds(8), () -> {
-            for (DatabaseMember primary : primaries()) {
+    /** For some loops of Patroni in a row this city has the primary, and the rest holds. No other city has one, for however short a time. */
+    final void watchPrimaryIn(City city, BooleanSupplier rest) {
+        watchPrimaryIn(city, Duration.ofSeconds(8), Duration.ofSeconds(12), rest);
+    }
+
+    final void watchPrimaryIn(City city, Duration time, Duration atMost, BooleanSupplier rest) {
+        Patience.untilSteady("the estate at rest with its primary in " + city, time, atMost, () -> {
+            var primaries = primaries();
+            for (DatabaseMember primary : primaries) {
                 if (!primary.city().equals(city)) {
                     throw new AssertionError(primary.city() + " has a primary, though only " + city + " may");
                 }
             }
+            return rest.getAsBoolean() && primaries.size() == 1;
         });
     }
 

@@ -205,7 +205,7 @@ abstract class FaultScenario {
 
     /** The city's own client goes on writing for a while, in the same city under the same epoch. */
     void awaitNothingMovesFor(Duration time) {
-        Patience.throughout(time, this::assertNothingMoved);
+        Patience.throughout(time, Duration.ofSeconds(1), this::assertNothingMoved);
         assertEquals(old, running.estate().awaitPrimary().city());
     }
 

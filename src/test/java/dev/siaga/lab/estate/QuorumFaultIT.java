@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.lab.City;
-import dev.siaga.lab.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,8 +87,8 @@ class QuorumFaultIT extends FaultScenario {
         lab().operator(old().name()).kill();
 
         var unguarded = Instant.now();
-        Patience.throughout(Duration.ofSeconds(15), () -> assertNoHandover(begun()));
-        assertEquals(old(), running().estate().awaitPrimary().city());
+        running().estate().watchPrimaryIn(old(), Duration.ofSeconds(15), PATIENCE, () -> true);
+        assertNoHandover(begun());
         assertTrue(running().judges().journal(old()).acceptedSince(unguarded));
         assertUnnoticed();
 

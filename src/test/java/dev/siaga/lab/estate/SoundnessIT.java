@@ -143,8 +143,7 @@ class SoundnessIT extends FaultScenario {
                         "timeout 40 $SIAGA_PATRONI/bin/patronictl -c $PATRONI_HOME/patroni.yml promote-cluster $SCOPE --force"));
         assertTrue(refusal.getMessage().contains("Failed to promote orders-db cluster"), refusal.getMessage());
 
-        running().estate().watchNoPrimaryOutside(old());
-        running().estate().awaitStreaming(old(), PATIENCE);
+        running().estate().watchPrimaryIn(old(), () -> running().estate().isStreaming(old()));
         assertNothingMoved();
         tell("promoted-by-hand");
     }

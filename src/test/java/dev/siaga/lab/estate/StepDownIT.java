@@ -88,8 +88,7 @@ class StepDownIT extends FaultScenario {
         var refusal = assertThrows(KubernetesClientException.class, () -> removeStandbyConfiguration(city));
         assertTrue(refusal.getMessage().contains("siaga-primacy"), refusal.getMessage());
 
-        running().estate().watchNoPrimaryOutside(old());
-        running().estate().awaitStreaming(old(), PATIENCE);
+        running().estate().watchPrimaryIn(old(), () -> running().estate().isStreaming(old()));
         assertNothingMoved();
         tell("promoted-past-patroni", longestOutage(begun()));
     }

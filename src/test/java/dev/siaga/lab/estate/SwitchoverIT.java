@@ -146,8 +146,6 @@ class SwitchoverIT extends FaultScenario {
     }
 
     private void staysAt(City city, int moves) {
-        running().estate().watchNoPrimaryOutside(city);
-        assertEquals(city, running().estate().awaitPrimary().city());
-        assertEquals(moves, moves(), "moves of the primary");
+        running().estate().watchPrimaryIn(city, () -> moves() == moves);
     }
 }
