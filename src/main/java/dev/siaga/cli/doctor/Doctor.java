@@ -68,12 +68,15 @@ public final class Doctor {
                             "no replica of the operator is ready: nobody renews the permit, and nobody takes over for this city",
                             "kubectl logs deployment/siaga in the operator's namespace; it isn't ready while the quorum or a Patroni member can't be reached"));
         }
-        return operator.ready() < Math.max(2, operator.wanted())
+        String why = ": one must go on renewing primacy while another is replaced";
+        if (operator.wanted() < 2) {
+            return List.of(Finding.advice(check, "it has no second replica" + why, "run two replicas"));
+        }
+        return operator.ready() < operator.wanted()
                 ? List.of(Finding.advice(
                         check,
-                        "%d of %d replicas are ready: one must go on renewing primacy while another is replaced"
-                                .formatted(operator.ready(), Math.max(2, operator.wanted())),
-                        "run two replicas, and see why they aren't ready"))
+                        "%d of %d replicas are ready%s".formatted(operator.ready(), operator.wanted(), why),
+                        "see why the others aren't ready"))
                 : List.of(Finding.good(check, operator.ready() + " replicas are ready"));
     }
 

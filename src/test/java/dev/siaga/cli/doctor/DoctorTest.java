@@ -124,6 +124,15 @@ class DoctorTest extends ExaminedCity {
     }
 
     @Test
+    void oneReplicaThatWasAskedForIsNotToldAsOneThatFails() {
+        operator = Known.seen(new Facts.Operator(1, 1));
+        assertTrue(with(examine(), Verdict.ADVICE).getFirst().message().startsWith("it has no second replica"));
+
+        operator = Known.seen(new Facts.Operator(2, 1));
+        assertTrue(with(examine(), Verdict.ADVICE).getFirst().message().startsWith("1 of 2 replicas are ready"));
+    }
+
+    @Test
     void whatNobodyCouldLookAtIsNoFaultAndNoReassurance() {
         operator = Known.hidden("forbidden");
         settings = Known.hidden("forbidden");
