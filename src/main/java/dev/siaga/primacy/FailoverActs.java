@@ -146,7 +146,7 @@ class FailoverActs {
             case MarkStandby m ->
                 unless(
                         standingBy.markStandby(estate, m.epoch()),
-                        "the standby configuration is too new, or " + ANOTHER_WROTE);
+                        "that waits until no member can be promoted any more, unless " + ANOTHER_WROTE);
         };
     }
 

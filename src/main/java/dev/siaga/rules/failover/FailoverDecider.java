@@ -259,6 +259,7 @@ public final class FailoverDecider {
             return new Hold(
                     Reason.FENCING, "Patroni is told to stand by: waiting until every member is seen in recovery");
         }
-        return new MarkStandby(h.epoch(), Reason.FOLLOWING, "every member is in recovery: the permit now says standby");
+        return new MarkStandby(
+                h.epoch(), Reason.FOLLOWING, "every member is in recovery: making the permit say standby");
     }
 }

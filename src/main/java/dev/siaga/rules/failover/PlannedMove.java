@@ -196,7 +196,7 @@ final class PlannedMove {
             return Optional.of(new MarkStandby(
                     record.epoch(),
                     Reason.SWITCHING,
-                    "switchover %s: every member is in recovery; the permit now says standby".formatted(move.id())));
+                    "switchover %s: every member is in recovery; making the permit say standby".formatted(move.id())));
         }
         return standsBy ? untold(s, record, move) : Optional.empty();
     }
