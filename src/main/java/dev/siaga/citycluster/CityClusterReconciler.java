@@ -4,6 +4,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.FirstLook;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.SteadyReconciler;
@@ -17,11 +18,13 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** A city's state is read from what the estate's runtime knows, and written when it says something new; what must not fail together in the own city is kept apart. */
 @Singleton
 @ControllerConfiguration(name = "citycluster")
 public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, CityCluster> {
+    private static final Duration SOON = Duration.ofMillis(500);
     private static final Duration AGAIN = Duration.ofSeconds(2);
     /** A city for which there is nothing to do. */
     private static final Duration LATER = Duration.ofSeconds(4);
@@ -54,6 +57,10 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     protected UpdateControl<CityCluster> follow(CityCluster city, Context<CityCluster> context) {
+        if (estateOf(city).filter(FirstLook::isAwaited).isPresent()) {
+            return UpdateControl.<CityCluster>noUpdate()
+                    .rescheduleAfter(estates.crowd().stretched(SOON));
+        }
         Duration again = city.getStatus() != null && apart(city.getStatus()) ? LATER : AGAIN;
         return followApart(city, context, this::turn)
                 .rescheduleAfter(estates.crowd().stretched(again));
@@ -61,9 +68,12 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     private CityClusterStatus turn(CityCluster city) {
         City name = new City(city.getMetadata().getName());
-        return estates.withCity(city.getMetadata().getNamespace(), name)
-                .map(estate -> seen(city, name, estate))
-                .orElseGet(() -> unlisted(city, name));
+        return estateOf(city).map(estate -> seen(city, name, estate)).orElseGet(() -> unlisted(city, name));
+    }
+
+    private Optional<EstateRuntime> estateOf(CityCluster city) {
+        return estates.withCity(
+                city.getMetadata().getNamespace(), new City(city.getMetadata().getName()));
     }
 
     /** Whether nobody has to be evicted, or was lately. */

@@ -17,6 +17,8 @@ public final class QuorumSight {
     /** A quorum that has lost its leader answers again within this time. */
     static final Duration ELECTION = Duration.ofSeconds(5);
 
+    private static final Optional<String> NOT_ASKED = Optional.of("not asked yet");
+
     /**
      * What of the quorum a city goes by: the revision at its last look, and whether it knows that the quorum was set back and hasn't heard of every
      * city since.
@@ -26,13 +28,14 @@ public final class QuorumSight {
     private final OperatorClock clock;
     private final PositionArrivals arrivals;
     private final WriteSight writes;
+    private final long started;
     private volatile QuorumReading reading = QuorumReading.EMPTY;
     private Optional<Revision> readingRevision = Optional.empty();
     /** The quorum that this city goes by, or went by before this replica was started. */
     private Optional<String> remembered = Optional.empty();
 
     private long readAt;
-    private Optional<String> silence = Optional.of("not asked yet");
+    private Optional<String> silence = NOT_ASKED;
     private long lostAt;
     private long renewalRevision;
     private long renewalSeenAt;
@@ -52,7 +55,7 @@ public final class QuorumSight {
         this.clock = clock;
         this.arrivals = new PositionArrivals(clock::nanoTime);
         this.writes = new WriteSight(clock);
-        long started = clock.nanoTime();
+        this.started = clock.nanoTime();
         this.readAt = started;
         this.lostAt = started;
         this.renewalSeenAt = started;
@@ -61,6 +64,16 @@ public final class QuorumSight {
 
     QuorumReading reading() {
         return reading;
+    }
+
+    /** For how long this replica has had the estate. */
+    Duration age() {
+        return since(started);
+    }
+
+    /** Whether a question has come to its end, with an answer or without. */
+    synchronized boolean wasAsked() {
+        return !silence.equals(NOT_ASKED);
     }
 
     /** The primary's positions as they became known here, whoever is primary. */

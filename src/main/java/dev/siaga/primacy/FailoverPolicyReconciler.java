@@ -5,6 +5,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.FirstLook;
 import dev.siaga.fence.Retirement;
 import dev.siaga.fence.Retirement.Progress;
 import dev.siaga.operator.AppliedCondition;
@@ -103,6 +104,10 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             String why = unusable.orElse("the operator has just started and is reading the policy");
             return report(policy, context, now -> PolicyStatusFactory.unusable(now, why), LATER);
         }
+        if (knowsNothingYet(estate.get())) {
+            return UpdateControl.<FailoverPolicy>noUpdate()
+                    .rescheduleAfter(estates.crowd().stretched(Step.AGAIN));
+        }
         if (sitsOut(estate.get())) {
             return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(Step.AT_REST);
         }
@@ -143,6 +148,12 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                         .map(why -> PolicyStatusFactory.unusable(now, why))
                         .orElseGet(() -> status(now, estate.get(), last)),
                 again);
+    }
+
+    /** What can be done without that knowledge doesn't wait for it. */
+    private static boolean knowsNothingYet(EstateRuntime estate) {
+        return FirstLook.isAwaited(estate)
+                && FailoverDecider.decide(estate.snapshot(estate.clock().now())) instanceof FailoverDecision.Hold;
     }
 
     private boolean sitsOut(EstateRuntime estate) {

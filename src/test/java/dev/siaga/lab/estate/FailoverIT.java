@@ -37,6 +37,7 @@ class FailoverIT extends FaultScenario {
         assertEquals(primary, running().settle(), "the city that came back stays standby");
         assertTrue(running().estate().isStreaming(primary));
         Ledger.close(running()).verify(RPO, cut);
+        assertEquals(List.of(), lab().linesOfSiaga("not asked yet"), "an operator that starts raises no alarm of that");
     }
 
     @Test

@@ -1,0 +1,23 @@
+package dev.siaga.estate;
+
+import dev.siaga.rules.failover.Evidence;
+import java.time.Duration;
+
+/**
+ * An operator that has just started knows nothing of an estate. That is no fault of the estate: to tell it would wake
+ * people at each restart.
+ */
+public final class FirstLook {
+    /** What isn't known after this time is told, so that no operator stops in silence. */
+    static final Duration AT_MOST = Duration.ofSeconds(15);
+
+    private FirstLook() {}
+
+    /** Whether the first question to the quorum is still open, or the permit or the members haven't been seen yet. */
+    public static boolean isAwaited(EstateRuntime estate) {
+        return estate.sight().age().compareTo(AT_MOST) < 0
+                && !(estate.sight().wasAsked()
+                        && estate.permitSight().known()
+                        && estate.evidence() instanceof Evidence.Observed);
+    }
+}
