@@ -88,7 +88,8 @@ spec:
             description: "{{ $value }} of the documents that cities exchange are longer than anything Siaga writes, and are left out. The condition QuorumSound of the FailoverPolicies names them."
             runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagaquorumpartsrefused
         - alert: SiagaNoPrimary
-          expr: max by (namespace, policy) (siaga_primacy_holder) == 0
+          # Before its first epoch, as in a dry run, a database writes without a holder.
+          expr: max by (namespace, policy) (siaga_primacy_holder) == 0 unless max by (namespace, policy) (siaga_epoch) == 0
           for: 1m
           labels: {severity: critical}
           annotations:

@@ -185,10 +185,20 @@ tests:
     input_series:
       - {series: 'siaga_primacy_holder{namespace="orders", policy="orders", city="jakarta"}', values: '0x10'}
       - {series: 'siaga_primacy_holder{namespace="orders", policy="orders", city="bandung"}', values: '0x10'}
+      - {series: 'siaga_epoch{namespace="orders", policy="orders", city="jakarta"}', values: '1x10'}
     promql_expr_test:
       - expr: 'count by (severity) (ALERTS{alertname="SiagaNoPrimary", alertstate="firing"})'
         eval_time: 4m
         exp_samples: [{labels: '{severity="critical"}', value: 1}]
+  - name: SiagaNoPrimary stays silent in a dry run
+    interval: 1m
+    input_series:
+      - {series: 'siaga_primacy_holder{namespace="orders", policy="orders", city="jakarta"}', values: '0x10'}
+      - {series: 'siaga_epoch{namespace="orders", policy="orders", city="jakarta"}', values: '0x10'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaNoPrimary", alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: []
   - name: SiagaNoPrimary stays silent
     interval: 1m
     input_series:

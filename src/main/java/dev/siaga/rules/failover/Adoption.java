@@ -53,7 +53,21 @@ final class Adoption {
                         "the quorum lost data: only the city that held epoch %d may go on".formatted(highest));
     }
 
-    private static List<City> missing(Snapshot s, Quorum.Reachable q) {
+    /** Whether nobody has guarded the estate yet, or since its policy was deleted, as far as those who are heard of know. */
+    static boolean isAwaited(Snapshot s, Quorum.Reachable q) {
+        return q.holder().isEmpty()
+                && !q.setBack()
+                && q.epoch().map(EpochRecord::retired).orElse(true)
+                && knownEpoch(s, q) <= q.epoch().map(EpochRecord::epoch).orElse(0L);
+    }
+
+    static List<City> primaries(Snapshot s, Quorum.Reachable q) {
+        return s.estate().cities().stream()
+                .filter(c -> q.beacons().containsKey(c) && q.beacons().get(c).role() == Beacon.Role.PRIMARY)
+                .toList();
+    }
+
+    static List<City> missing(Snapshot s, Quorum.Reachable q) {
         return s.estate().cities().stream()
                 .filter(c -> !q.beacons().containsKey(c))
                 .toList();
@@ -66,9 +80,7 @@ final class Adoption {
                     Reason.ADOPTION_AWAITS_CITIES,
                     "the estate is not guarded yet: waiting for the operators of " + missing);
         }
-        List<City> primaries = s.estate().cities().stream()
-                .filter(c -> q.beacons().get(c).role() == Beacon.Role.PRIMARY)
-                .toList();
+        List<City> primaries = primaries(s, q);
         if (primaries.isEmpty()) {
             return new Hold(
                     Reason.ADOPTION_AWAITS_PRIMARY,

@@ -28,7 +28,10 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
     }
 
     private static void judge(Snapshot s, Quorum.Reachable q, List<String> one, List<String> two, List<String> three) {
-        if (q.holder().isEmpty()) {
+        boolean unguarded = Adoption.isAwaited(s, q);
+        if (unguarded) {
+            unguarded(s, q, one, two);
+        } else if (q.holder().isEmpty()) {
             one.add("no city holds primacy: nothing accepts writes");
         }
         for (City city : s.estate().cities()) {
@@ -40,7 +43,9 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
                 one.add(city + " holds primacy but runs no primary");
             } else if (beacon.unsound().isPresent()) {
                 two.add(city + " can't be relied on: " + beacon.unsound().get());
-            } else if (!holds && beacon.role() != Beacon.Role.STANDBY) {
+            } else if (!holds
+                    && beacon.role() != Beacon.Role.STANDBY
+                    && !(unguarded && beacon.role() == Beacon.Role.PRIMARY)) {
                 two.add(city + " does not stand by");
             } else if (holds && beacon.standing().servicesDown()) {
                 boolean closed = s.estate().onServicesDown() == Estate.OnServicesDown.READ_ONLY;
@@ -63,6 +68,17 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
                                         ? "commits wait: too few other cities receive them"
                                         : "a failover may lose the last writes: too few other cities receive them"));
         succession(s, q, two, three);
+    }
+
+    /** Its database needs no permit, as in a dry run. A city that isn't heard of may be the one that writes. */
+    private static void unguarded(Snapshot s, Quorum.Reachable q, List<String> one, List<String> two) {
+        List<City> primaries = Adoption.primaries(s, q);
+        if (primaries.size() > 1) {
+            one.add(primaries + " each run a primary");
+        } else if (primaries.isEmpty() && Adoption.missing(s, q).isEmpty()) {
+            one.add("no city is seen to run a primary");
+        }
+        two.add("the estate is not guarded yet: no other city would take over");
     }
 
     /**

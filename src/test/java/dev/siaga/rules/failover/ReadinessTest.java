@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** The primary, Jakarta, is at 1000; a recovery point ago it was at 900. */
 class ReadinessTest {
+    private static final String UNGUARDED = "the estate is not guarded yet: no other city would take over";
+
     private final Given estate = Given.in(JAKARTA);
 
     @Test
@@ -114,6 +116,44 @@ class ReadinessTest {
         assertEquals(
                 "no city holds primacy: nothing accepts writes",
                 readiness().reasons().getFirst());
+    }
+
+    @Test
+    void aDryRunWhoseDatabaseWritesIsSiaga2() {
+        estate.neverAdopted().dryRun();
+
+        assertEquals(new Readiness(SiagaLevel.SIAGA_2, List.of(UNGUARDED)), readiness());
+    }
+
+    @Test
+    void beforeTheAdoptionACityWithoutAnOperatorMayBeTheOneThatWrites() {
+        estate.neverAdopted().without(JAKARTA);
+
+        assertEquals(new Readiness(SiagaLevel.SIAGA_2, List.of(UNGUARDED, "jakarta is not heard of")), readiness());
+    }
+
+    @Test
+    void beforeTheAdoptionNoPrimaryIsSiaga1() {
+        estate.beacon(Given.beacon(JAKARTA, Beacon.Role.STANDBY, 1000)).neverAdopted();
+
+        assertEquals(
+                new Readiness(SiagaLevel.SIAGA_1, List.of("no city is seen to run a primary", UNGUARDED)), readiness());
+    }
+
+    @Test
+    void beforeTheAdoptionTwoPrimariesAreSiaga1() {
+        estate.beacon(Given.beacon(BANDUNG, Beacon.Role.PRIMARY, 1000)).neverAdopted();
+
+        assertEquals(
+                new Readiness(SiagaLevel.SIAGA_1, List.of("[jakarta, bandung] each run a primary", UNGUARDED)),
+                readiness());
+    }
+
+    @Test
+    void aQuorumThatLostItsDataMakesNoNewEstate() {
+        estate.wiped();
+
+        assertEquals(SiagaLevel.SIAGA_1, readiness().level(), "the permit ends");
     }
 
     private static Beacon withoutMembers(City city) {
