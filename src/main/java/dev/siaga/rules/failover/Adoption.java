@@ -53,12 +53,11 @@ final class Adoption {
                         "the quorum lost data: only the city that held epoch %d may go on".formatted(highest));
     }
 
-    /** Whether nobody has guarded the estate yet, or since its policy was deleted, as far as those who are heard of know. */
-    static boolean isAwaited(Snapshot s, Quorum.Reachable q) {
-        return q.holder().isEmpty()
-                && !q.setBack()
-                && q.epoch().map(EpochRecord::retired).orElse(true)
-                && knownEpoch(s, q) <= q.epoch().map(EpochRecord::epoch).orElse(0L);
+    /** The primary of an estate that isn't guarded, not yet or no more, writes without anybody's leave. */
+    static boolean wasGuarded(Snapshot s, Quorum.Reachable q) {
+        long recorded = q.epoch().map(EpochRecord::epoch).orElse(0L);
+        return knownEpoch(s, q) > recorded
+                || q.epoch().filter(last -> !last.retired()).isPresent();
     }
 
     static List<City> primaries(Snapshot s, Quorum.Reachable q) {

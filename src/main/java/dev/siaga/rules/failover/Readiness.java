@@ -28,7 +28,7 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
     }
 
     private static void judge(Snapshot s, Quorum.Reachable q, List<String> one, List<String> two, List<String> three) {
-        boolean unguarded = Adoption.isAwaited(s, q);
+        boolean unguarded = q.holder().isEmpty() && !q.setBack() && !Adoption.wasGuarded(s, q);
         if (unguarded) {
             unguarded(s, q, one, two);
         } else if (q.holder().isEmpty()) {

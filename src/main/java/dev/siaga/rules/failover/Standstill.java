@@ -31,7 +31,7 @@ public enum Standstill {
         return quorum.holder()
                 .map(holder ->
                         holder.city().equals(seen.self()) && (!mayWrite(seen) || databaseStaysDown(seen, quorum)))
-                .orElseGet(() -> wasGuarded(seen, quorum));
+                .orElseGet(() -> Adoption.wasGuarded(seen, quorum));
     }
 
     private static boolean mayWrite(Snapshot seen) {
@@ -45,12 +45,5 @@ public enum Standstill {
                 .databaseDownAfter(quorum.epoch().map(EpochRecord::shortReigns).orElse(0));
         return seen.evidence() instanceof Evidence.Observed own
                 && own.primaryMissingFor().compareTo(patience) >= 0;
-    }
-
-    /** The primary of an estate that isn't guarded, not yet or no more, writes without anybody's leave. */
-    private static boolean wasGuarded(Snapshot seen, Quorum.Reachable quorum) {
-        long recorded = quorum.epoch().map(EpochRecord::epoch).orElse(0L);
-        return seen.knownEpoch() > recorded
-                || quorum.epoch().filter(last -> !last.retired()).isPresent();
     }
 }
