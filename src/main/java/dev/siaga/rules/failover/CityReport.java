@@ -23,6 +23,7 @@ public final class CityReport {
         // A member that only answers reports is none of those that keep the city able to write.
         List<Member> members = evidence.members().stream()
                 .filter(m -> !(m instanceof Member.Running running) || running.canLead())
+                .filter(m -> !replaced(m, evidence))
                 .toList();
         Optional<Member.Running> designated = evidence.designated();
         return new Beacon(
@@ -38,6 +39,11 @@ public final class CityReport {
                 Fence.fencedEpoch(permit, evidence, now, timing),
                 highestEpoch,
                 unsound);
+    }
+
+    /** One that wasn't seen to stop may run on beside its successor, so it still counts. */
+    private static boolean replaced(Member member, Evidence evidence) {
+        return member instanceof Member.Gone && evidence.members().stream().anyMatch(next -> next.succeeds(member));
     }
 
     /** What a city has once it receives nothing more from the holder that is suspected; empty while it may. */

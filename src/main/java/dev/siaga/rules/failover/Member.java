@@ -16,6 +16,11 @@ public sealed interface Member {
         return name + " (deleted)";
     }
 
+    /** Whether its Pod has come in the place of that one's, which was deleted. */
+    default boolean succeeds(Member before) {
+        return deleted(name()).equals(before.name());
+    }
+
     /** PostgreSQL runs and Patroni says as what. Timeline 0 is unknown; the position is what was written, or received in recovery. {@code lastCommit}: in
      * recovery, when the last transaction that was replayed was committed, by the clock of the city that wrote it. {@code promotable}: its tags let
      * Patroni make it primary. */

@@ -53,8 +53,7 @@ final class Rejoin {
         return s.evidence().members().stream()
                 .filter(Rejoin::comesBack)
                 .filter(member -> s.evidence().members().stream()
-                        .noneMatch(next -> next instanceof Member.Running
-                                && Member.deleted(next.name()).equals(member.name())))
+                        .noneMatch(next -> next instanceof Member.Running && next.succeeds(member)))
                 .findFirst()
                 .map(m -> new FailoverDecision.Hold(
                         Reason.AWAITING_LOCAL_MEMBERS,

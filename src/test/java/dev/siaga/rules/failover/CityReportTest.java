@@ -32,6 +32,21 @@ class CityReportTest {
     }
 
     @Test
+    void aMemberThatWasReplacedCountsOnce() {
+        Beacon beacon = report(LEADER, new Member.Gone(Member.deleted("db-0")));
+
+        assertEquals("1/1", beacon.healthy() + "/" + beacon.members());
+    }
+
+    @Test
+    void oneThatIsNotReplacedYetOrMayRunOnIsMissed() {
+        Member mayRun = new Member.Silent(Member.deleted("db-0"), "its containers weren't seen to stop");
+
+        assertEquals(2, report(LEADER, new Member.Gone(Member.deleted("db-1"))).members());
+        assertEquals(2, report(LEADER, mayRun).members());
+    }
+
+    @Test
     void whatOnlyItHasWouldBeLostAllTheSame() {
         assertEquals(new Lsn(900), report(LEADER, REPORTS).position());
         assertEquals(new Lsn(1000), report(REPORTS).position());
