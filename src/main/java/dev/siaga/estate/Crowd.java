@@ -20,8 +20,8 @@ public record Crowd(int estates) {
         return many()
                 && decision instanceof FailoverDecision.Hold
                 && decision.reason() == Reason.QUORUM_UNREACHABLE
-                && quorum instanceof Quorum.Unreachable(var _, Duration silentFor, var _)
-                && silentFor.compareTo(QuorumSight.ELECTION) < 0;
+                && quorum instanceof Quorum.Unreachable silent
+                && silent.since().compareTo(QuorumSight.ELECTION) < 0;
     }
 
     /** Among many, one that no city has taken up yet comes last: it goes on as it did, and has no permit to lose. */

@@ -13,11 +13,11 @@ public final class FirstLook {
 
     private FirstLook() {}
 
-    /** Whether the first question to the quorum is still open, or the permit or the members haven't been seen yet. */
+    /** Whether the quorum is untried, or the permit or the members haven't been seen yet. */
     public static boolean isAwaited(EstateRuntime estate) {
-        return estate.sight().age().compareTo(AT_MOST) < 0
-                && !(estate.sight().wasAsked()
-                        && estate.permitSight().known()
-                        && estate.evidence() instanceof Evidence.Observed);
+        return estate.sight().isNew()
+                && (estate.sight().quorum().untried()
+                        || !estate.permitSight().known()
+                        || estate.evidence() instanceof Evidence.Blind);
     }
 }

@@ -17,7 +17,8 @@ public final class QuorumSight {
     /** A quorum that has lost its leader answers again within this time. */
     static final Duration ELECTION = Duration.ofSeconds(5);
 
-    private static final Optional<String> NOT_ASKED = Optional.of("not asked yet");
+    /** The first question also loads classes and opens a connection: on a busy Node it may run out of time for that alone. */
+    private static final int FIRST_QUESTIONS = 2;
 
     /**
      * What of the quorum a city goes by: the revision at its last look, and whether it knows that the quorum was set back and hasn't heard of every
@@ -35,7 +36,10 @@ public final class QuorumSight {
     private Optional<String> remembered = Optional.empty();
 
     private long readAt;
-    private Optional<String> silence = NOT_ASKED;
+    private Optional<String> silence = Optional.of("not asked yet");
+    /** How many more questions may fail before it is known that the quorum is silent. */
+    private int firstQuestions = FIRST_QUESTIONS;
+
     private long lostAt;
     private long renewalRevision;
     private long renewalSeenAt;
@@ -66,14 +70,9 @@ public final class QuorumSight {
         return reading;
     }
 
-    /** For how long this replica has had the estate. */
-    Duration age() {
-        return since(started);
-    }
-
-    /** Whether a question has come to its end, with an answer or without. */
-    synchronized boolean wasAsked() {
-        return !silence.equals(NOT_ASKED);
+    /** Whether this replica has had the estate for so short a time that it needn't know all of it. */
+    boolean isNew() {
+        return since(started).compareTo(FirstLook.AT_MOST) < 0;
     }
 
     /** The primary's positions as they became known here, whoever is primary. */
@@ -126,6 +125,7 @@ public final class QuorumSight {
         }
         readingRevision = Optional.of(revision);
         readAt = clock.nanoTime();
+        firstQuestions = 0;
         if (said.unreadable().isPresent()) {
             silent("the document " + said.unreadable().get() + " can't be read");
             return false;
@@ -206,6 +206,7 @@ public final class QuorumSight {
             lostAt = clock.nanoTime();
         }
         silence = Optional.of(why);
+        firstQuestions = Math.max(0, firstQuestions - 1);
     }
 
     /** What became of a write of this city's. While it was refused others may have been as well, and what they wrote last be old. */
@@ -221,7 +222,8 @@ public final class QuorumSight {
     }
 
     synchronized Quorum quorum() {
-        return silence.<Quorum>map(why -> new Quorum.Unreachable(why, since(lostAt)))
+        boolean untried = firstQuestions > 0 && isNew();
+        return silence.<Quorum>map(why -> new Quorum.Unreachable(why, since(lostAt), untried))
                 .or(writes::refusal)
                 .orElseGet(() -> new Quorum.Reachable(
                         reading.holder(),

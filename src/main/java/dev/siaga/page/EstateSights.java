@@ -67,6 +67,9 @@ class EstateSights {
 
     private EstateLine look(FailoverPolicy policy, EstateRuntime estate, Instant now) {
         Snapshot seen = estate.snapshot(now);
+        if (seen.quorum().untried()) {
+            return unkept(policy, estate.key());
+        }
         Readiness readiness = estate.readiness().told(seen);
         EstateKey key = estate.key();
         boolean silent = seen.quorum() instanceof Quorum.Unreachable;
@@ -77,8 +80,8 @@ class EstateSights {
                 readiness.level().number(),
                 readiness.reasons(),
                 primary(seen, estate, now),
-                seen.quorum() instanceof Quorum.Unreachable(var _, var since, var _)
-                        ? Optional.of(now.minus(since))
+                seen.quorum() instanceof Quorum.Unreachable lost
+                        ? Optional.of(now.minus(lost.since()))
                         : Optional.empty(),
                 estates.unusable(key),
                 doing(policy),
@@ -114,7 +117,7 @@ class EstateSights {
                 .line(city.name(), city.equals(estate.self()), silent, cities.look(estate, city, seen), now);
     }
 
-    /** Its policy can't be worked with, and never could since this replica began. */
+    /** As its status says: this replica has just begun, or could never work with the policy. */
     private EstateLine unkept(FailoverPolicy policy, EstateKey key) {
         Optional<FailoverPolicyStatus> status = Optional.ofNullable(policy.getStatus());
         return new EstateLine(

@@ -104,12 +104,9 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             String why = unusable.orElse("the operator has just started and is reading the policy");
             return report(policy, context, now -> PolicyStatusFactory.unusable(now, why), LATER);
         }
-        if (knowsNothingYet(estate.get())) {
-            return UpdateControl.<FailoverPolicy>noUpdate()
-                    .rescheduleAfter(estates.crowd().stretched(Step.AGAIN));
-        }
-        if (sitsOut(estate.get())) {
-            return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(Step.AT_REST);
+        Optional<Duration> pause = sitsOut(estate.get());
+        if (pause.isPresent()) {
+            return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(pause.get());
         }
         if (estate.get().looks().awaitsAnother()) {
             reader.refresh(estate.get());
@@ -150,16 +147,18 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 again);
     }
 
-    /** What can be done without that knowledge doesn't wait for it. */
-    private static boolean knowsNothingYet(EstateRuntime estate) {
-        return FirstLook.isAwaited(estate)
-                && FailoverDecider.decide(estate.snapshot(estate.clock().now())) instanceof FailoverDecision.Hold;
-    }
-
-    private boolean sitsOut(EstateRuntime estate) {
+    /** For how long, if there is nothing to do, and it is too early to tell why. */
+    private Optional<Duration> sitsOut(EstateRuntime estate) {
+        boolean early = FirstLook.isAwaited(estate);
         Snapshot seen = estate.snapshot(estate.clock().now());
-        return seen.quorum() instanceof Quorum.Unreachable
-                && estates.crowd().sitsOut(seen.quorum(), FailoverDecider.decide(seen));
+        if (!early && seen.quorum() instanceof Quorum.Reachable) {
+            return Optional.empty();
+        }
+        FailoverDecision decision = FailoverDecider.decide(seen);
+        if (early && decision instanceof FailoverDecision.Hold) {
+            return Optional.of(estates.crowd().stretched(Step.AGAIN));
+        }
+        return estates.crowd().sitsOut(seen.quorum(), decision) ? Optional.of(Step.AT_REST) : Optional.empty();
     }
 
     private FailoverPolicyStatus status(FailoverPolicy policy, EstateRuntime estate, Step last) {

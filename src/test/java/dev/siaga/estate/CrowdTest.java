@@ -42,6 +42,6 @@ class CrowdTest {
     }
 
     private static Quorum silent(int seconds) {
-        return new Quorum.Unreachable("no answer", Duration.ofSeconds(seconds));
+        return new Quorum.Unreachable("no answer", Duration.ofSeconds(seconds), false);
     }
 }

@@ -1,11 +1,16 @@
 package dev.siaga.estate;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.Readiness;
+import dev.siaga.rules.failover.ReadinessCourse;
+import dev.siaga.rules.words.SiagaLevel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,21 +32,44 @@ class FirstLookTest {
     }
 
     @Test
-    void a_quorum_that_was_asked_in_vain_is_told_at_once() {
+    void a_quorum_is_silent_when_it_was_asked_twice_in_vain() {
         learns(false, true, true);
 
-        GivenEstate.silent(estate, "connection refused");
+        GivenEstate.silent(estate, "no answer in 3 s");
+        assertTrue(FirstLook.isAwaited(estate));
+        assertEquals(SiagaLevel.NORMAL, toldAfterNormal());
+
+        GivenEstate.silent(estate, "no answer in 3 s");
+        assertFalse(FirstLook.isAwaited(estate));
+        assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
+    }
+
+    @Test
+    void one_that_has_answered_is_silent_at_the_first_question_that_fails() {
+        learns(true, true, true);
+
+        GivenEstate.silent(estate, "no answer in 3 s");
 
         assertFalse(FirstLook.isAwaited(estate));
+        assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
     }
 
     @Test
     void what_never_gets_known_is_not_awaited_for_ever() {
         clock.passes(Duration.ofSeconds(14));
         assertTrue(FirstLook.isAwaited(estate));
+        assertEquals(SiagaLevel.NORMAL, toldAfterNormal());
 
         clock.passes(Duration.ofSeconds(1));
         assertFalse(FirstLook.isAwaited(estate));
+        assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
+    }
+
+    private SiagaLevel toldAfterNormal() {
+        return ReadinessCourse.at(new Readiness(SiagaLevel.NORMAL, List.of()), clock.now())
+                .seen(estate.snapshot(clock.now()), Duration.ZERO)
+                .told()
+                .level();
     }
 
     private void learns(boolean quorum, boolean permit, boolean members) {

@@ -84,7 +84,6 @@ class BlindSLOIT extends MeasuredService {
         slo.apply(BLIND_SOON, ratio());
 
         slo.awaitConditions("Evaluated False", "Burning Unknown", "ReleaseAllowed Unknown");
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False NoTraffic", slo.words("Evaluated")));
         AppliedSlo.steady("the reason NoTraffic", Duration.ofSeconds(6), () -> {
             assertEquals("False", slo.condition("Evaluated").getStatus());
             assertEquals(List.of(), slo.incidents());

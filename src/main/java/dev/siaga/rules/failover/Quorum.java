@@ -8,13 +8,22 @@ import java.util.Optional;
 /** What a majority of the quorum said at the last look. */
 public sealed interface Quorum {
 
+    /** Whether an operator that has just started can't know yet if it answers. Nobody is elected meanwhile, but that is no news. */
+    default boolean untried() {
+        return false;
+    }
+
     /**
      * Nobody can be elected, for how long: no majority answers, or it answers and takes nothing that this city writes. What it says of the others is
      * old then, for they may be refused as well.
      */
-    record Unreachable(String why, Duration since, Reason reason) implements Quorum {
-        public Unreachable(String why, Duration since) {
-            this(why, since, Reason.QUORUM_UNREACHABLE);
+    record Unreachable(String why, Duration since, Reason reason, boolean untried) implements Quorum {
+        public Unreachable(String why, Duration since, Reason reason) {
+            this(why, since, reason, false);
+        }
+
+        public Unreachable(String why, Duration since, boolean untried) {
+            this(why, since, Reason.QUORUM_UNREACHABLE, untried);
         }
 
         /** What is wrong, in a few words. */

@@ -21,10 +21,11 @@ public record ReadinessCourse(Readiness told, Instant leftNormal, Optional<Insta
 
     /**
      * It is told when the level of what comes out is another one. A planned move changes nothing while its usual pause
-     * lasts: each drain would be an alarm, and writing that into every open incident would make the pause longer.
+     * lasts: each drain would be an alarm, and writing that into every open incident would make the pause longer. Nor does
+     * the start of an operator.
      */
     public ReadinessCourse seen(Snapshot s, Duration calmAfter) {
-        return PlannedPause.lasts(s) ? this : seen(Readiness.of(s), s.now(), calmAfter);
+        return s.quorum().untried() || PlannedPause.lasts(s) ? this : seen(Readiness.of(s), s.now(), calmAfter);
     }
 
     ReadinessCourse seen(Readiness readiness, Instant now, Duration calmAfter) {

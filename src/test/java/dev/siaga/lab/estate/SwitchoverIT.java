@@ -146,6 +146,10 @@ class SwitchoverIT extends FaultScenario {
     }
 
     private void staysAt(City city, int moves) {
-        running().estate().watchPrimaryIn(city, () -> moves() == moves);
+        running().estate().watchPrimaryIn(city, () -> {
+            var seen = moves();
+            assertTrue(seen <= moves, seen + " moves, though only " + moves + " may be");
+            return seen == moves;
+        });
     }
 }

@@ -309,7 +309,7 @@ final class Given {
                 onServicesDown,
                 CITIES.stream().filter(c -> !c.equals(self)).toList(),
                 Estate.Commits.ALONE);
-        Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1)))
+        Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1), false))
                 .orElseGet(() -> new Quorum.Reachable(
                         holder, epoch, Map.copyOf(beacons), goneFor, renewalSeen.orElse(goneFor), view));
         return new Snapshot(

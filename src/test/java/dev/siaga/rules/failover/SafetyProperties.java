@@ -22,7 +22,7 @@ class SafetyProperties {
     void without_a_majority_nobody_moves_primacy() {
         Tries.of(TRIES, dice -> {
             Snapshot s = snapshot(dice);
-            Snapshot alone = with(s, new Quorum.Unreachable("cut off", Duration.ofSeconds(1)));
+            Snapshot alone = with(s, new Quorum.Unreachable("cut off", Duration.ofSeconds(1), false));
 
             FailoverDecision decision = FailoverDecider.decide(alone);
             boolean fences = decision instanceof FailoverDecision.Expel
