@@ -39,6 +39,13 @@ class CityReportTest {
     }
 
     @Test
+    void whoeverWasPrimaryBeforeAPowerCutIsNoFurtherMember() {
+        Beacon beacon = report(LEADER, Member.Stopped.unseen("whoever was primary"));
+
+        assertEquals("1/1", beacon.healthy() + "/" + beacon.members());
+    }
+
+    @Test
     void oneThatIsNotReplacedYetOrMayRunOnIsMissed() {
         Member mayRun = new Member.Silent(Member.deleted("db-0"), "its containers weren't seen to stop");
 

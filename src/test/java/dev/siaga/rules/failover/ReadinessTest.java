@@ -86,6 +86,48 @@ class ReadinessTest {
     }
 
     @Test
+    void ofACityWithoutADatabaseNothingIsSaidThatOnlyADatabaseCouldTell() {
+        estate.beacon(new Beacon(
+                BANDUNG,
+                Beacon.Role.UNKNOWN,
+                2,
+                0,
+                Optional.empty(),
+                0,
+                Lsn.ZERO,
+                1,
+                Given.GRACE,
+                0,
+                1,
+                Optional.empty()));
+
+        assertEquals(new Readiness(SiagaLevel.SIAGA_2, List.of("bandung does not stand by")), readiness());
+    }
+
+    @Test
+    void aCityThatStreamsTheNewTimelineUnderItsOldPermitIsNotCalledAFork() {
+        estate.holder(JAKARTA, 2)
+                .beacon(new Beacon(
+                        BANDUNG,
+                        Beacon.Role.STANDBY,
+                        2,
+                        2,
+                        Optional.of(Given.SYSTEM),
+                        2,
+                        new Lsn(1001),
+                        1,
+                        Given.GRACE,
+                        0,
+                        2,
+                        Optional.empty()));
+
+        assertEquals(
+                new Readiness(
+                        SiagaLevel.SIAGA_3, List.of("bandung has not finished rejoining: it can't take over yet")),
+                readiness());
+    }
+
+    @Test
     void aLogThatIsNoPartOfTheEstatesMakesItsCityNoCandidate() {
         estate.holder(JAKARTA, 2).beacon(Given.beacon(BANDUNG, Beacon.Role.STANDBY, 1001)); // epoch 2 began at 1000
 
