@@ -3,6 +3,8 @@ package dev.siaga.operator;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
@@ -22,6 +24,9 @@ public final class RetriedCall<S> {
     private final String about;
     private final Executor threads;
     private final Duration pause;
+    /** Ends the pause after a failure: what is new may be urgent, and the failure that of one listener among many. */
+    private final Semaphore changed = new Semaphore(0);
+
     private Optional<News<S>> latest = Optional.empty();
     private Optional<News<S>> taken = Optional.empty();
     private boolean underway;
@@ -38,6 +43,7 @@ public final class RetriedCall<S> {
             return;
         }
         latest = Optional.of(new News<>(state, call));
+        changed.release();
         if (!underway) {
             underway = true;
             threads.execute(this::insist);
@@ -63,7 +69,7 @@ public final class RetriedCall<S> {
         try {
             for (Optional<News<S>> next = untaken(); next.isPresent(); next = untaken()) {
                 if (!takes(next.get())) {
-                    Thread.sleep(pause);
+                    var _ = changed.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
                 }
             }
         } catch (InterruptedException _) {
@@ -87,6 +93,7 @@ public final class RetriedCall<S> {
     }
 
     private synchronized Optional<News<S>> untaken() {
+        changed.drainPermits();
         Optional<News<S>> next = latest.filter(news ->
                 taken.filter(before -> before.state().equals(news.state())).isEmpty());
         underway = next.isPresent();

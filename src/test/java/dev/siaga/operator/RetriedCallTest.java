@@ -3,6 +3,7 @@ package dev.siaga.operator;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.lab.Patience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,20 @@ class RetriedCallTest {
         answer.countDown();
 
         awaitHeard("SEV1");
+    }
+
+    @Test
+    void a_change_does_not_wait_for_the_pause_after_a_failure_but_the_same_again_does() {
+        var slow = new RetriedCall<String>("api", threads, Duration.ofHours(1));
+        for (String state : List.of("SEV3", "SEV1", "SEV1")) {
+            slow.say(state, () -> {
+                heard.add(state);
+                throw new IllegalStateException("one sink of two is dead");
+            });
+            await().atMost(SOON).until(() -> heard.contains(state));
+        }
+
+        Patience.throughout(Duration.ofMillis(200), () -> assertEquals(List.of("SEV3", "SEV1"), heard));
     }
 
     @Test

@@ -10,6 +10,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -79,12 +80,11 @@ public class LevelPost {
         Set<String> due = new HashSet<>(change.recipients(who.routes()));
         due.removeAll(settled);
         due.retainAll(who.sinks().keySet());
-        due.forEach(sink -> postman.start(
-                key(change, sink),
-                who.sinks().get(sink),
-                courier -> courier.deliver(Notice.of(change, change.concerns(sink, who.routes())), key(change, sink))));
-        for (String sink : due) {
-            Optional<Receipt> receipt = postman.claim(key(change, sink), WAIT);
+        List<String> sent = due.stream().filter(sink -> send(change, sink, who)).toList();
+        long deadline = System.nanoTime() + WAIT.toNanos(); // for all together: the next change waits for this one
+        for (String sink : sent) {
+            Optional<Receipt> receipt =
+                    postman.claim(key(change, sink), Duration.ofNanos(deadline - System.nanoTime()));
             if (receipt.isPresent() && !(receipt.get() instanceof Receipt.Later)) {
                 LOG.infof(
                         "estate=%s level=%s sink=%s receipt=%s",
@@ -96,6 +96,15 @@ public class LevelPost {
             due.removeAll(settled);
             throw new IllegalStateException("not taken by " + due);
         }
+    }
+
+    private boolean send(LevelChange change, String sink, Notifications.Usable who) {
+        String key = key(change, sink);
+        return postman.startInLine(
+                estate(change) + "/" + sink,
+                key,
+                who.sinks().get(sink),
+                courier -> courier.deliver(Notice.of(change, change.concerns(sink, who.routes())), key));
     }
 
     /** One change, from one city: three cities that lost the quorum tell three things. */
