@@ -4,6 +4,7 @@ import dev.siaga.api.v1alpha1.CityBackups;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.DurationText;
+import dev.siaga.operator.Refusal;
 import dev.siaga.rules.watch.Backups;
 import dev.siaga.rules.watch.Finding;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
@@ -65,7 +66,7 @@ class BackupWatcher implements Watcher {
                     .map(job -> judge(job, backups, now))
                     .orElseGet(() -> backups.unknown("there is no CronJob %s in this namespace".formatted(name)));
         } catch (KubernetesClientException e) {
-            return backups.unknown("the CronJob %s can't be read: %s".formatted(name, e.getMessage()));
+            return backups.unknown("the CronJob %s can't be read: %s".formatted(name, Refusal.words(e)));
         }
     }
 

@@ -10,6 +10,7 @@ import dev.siaga.adapter.patroni.StandbyCluster;
 import dev.siaga.adapter.patroni.Upkeep;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.LocalCity;
+import dev.siaga.operator.Refusal;
 import dev.siaga.rules.failover.Permit;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -102,7 +103,7 @@ public class MakersResource {
                                     .formatted(maker.kind().plural(), maker.resource(city.scope())));
                 default ->
                     Optional.of("%s %s can't be changed: %s"
-                            .formatted(maker.kind().plural(), maker.resource(city.scope()), e.getMessage()));
+                            .formatted(maker.kind().plural(), maker.resource(city.scope()), Refusal.words(e)));
             };
         }
     }

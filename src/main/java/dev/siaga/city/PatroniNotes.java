@@ -10,6 +10,7 @@ import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.StandbyCluster;
 import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.estate.LocalCity;
+import dev.siaga.operator.Refusal;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -68,7 +69,8 @@ public class PatroniNotes {
             annotate(kept.get(), CONFIG, TextNode.valueOf(config));
             return Optional.empty();
         } catch (MalformedAnswer | KubernetesClientException e) {
-            return Optional.of("Patroni's configuration can't be changed: " + e.getMessage());
+            String why = e instanceof KubernetesClientException refused ? Refusal.words(refused) : e.getMessage();
+            return Optional.of("Patroni's configuration can't be changed: " + why);
         }
     }
 

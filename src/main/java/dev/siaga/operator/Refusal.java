@@ -1,5 +1,6 @@
 package dev.siaga.operator;
 
+import dev.siaga.adapter.wire.FailureText;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -24,12 +25,9 @@ public record Refusal(String what, String why, boolean decided) {
                 : new Refusal(what, failure.toString(), true);
     }
 
-    /** The API server's own words: what the client adds is for programmers. */
+    /** The API server's own words, or why none came: what the client adds is for programmers. */
     public static String words(KubernetesClientException e) {
-        return Optional.ofNullable(e.getStatus())
-                .map(Status::getMessage)
-                .or(() -> Optional.ofNullable(e.getMessage()))
-                .orElseGet(e::toString);
+        return Optional.ofNullable(e.getStatus()).map(Status::getMessage).orElseGet(() -> FailureText.of(e));
     }
 
     private static boolean answered(KubernetesClientException e) {

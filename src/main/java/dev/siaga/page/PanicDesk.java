@@ -1,6 +1,7 @@
 package dev.siaga.page;
 
 import dev.siaga.api.v1alpha1.Incident;
+import dev.siaga.operator.Refusal;
 import dev.siaga.page.Pages.Outcome;
 import dev.siaga.rules.page.Allowance;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -57,7 +58,7 @@ class PanicDesk {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return Outcome.DONE;
             }
-            LOG.warnf("user=%s could not declare %s/%s: %s", user, report.namespace(), report.name(), e.getMessage());
+            LOG.warnf("user=%s could not declare %s/%s: %s", user, report.namespace(), report.name(), Refusal.words(e));
             return Outcome.FAILED;
         }
     }

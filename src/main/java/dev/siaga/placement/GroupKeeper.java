@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.AtOnce;
+import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.rules.placement.Placement;
 import dev.siaga.rules.placement.PlacementDecider;
@@ -66,12 +67,7 @@ class GroupKeeper {
             standing = step(city, group, look, looking, before, now);
         } catch (KubernetesClientException e) {
             standing = new Standing(
-                    look.seen().sound(),
-                    false,
-                    "ApiServerRefused",
-                    String.valueOf(e.getMessage()),
-                    before,
-                    Optional.empty());
+                    look.seen().sound(), false, "ApiServerRefused", Refusal.words(e), before, Optional.empty());
         }
         tell(city, group, standing);
         return standing;

@@ -3,6 +3,7 @@ package dev.siaga.slo;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.operator.Apply;
 import dev.siaga.operator.OwnedObjects;
+import dev.siaga.operator.Refusal;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -66,7 +67,7 @@ class PrometheusRules {
                     false,
                     "NotDeleted",
                     SloStatusFactory.bounded("the PrometheusRule %s isn't wanted any more and can't be deleted: %s"
-                            .formatted(RuleManifest.name(slo), e.getMessage()))));
+                            .formatted(RuleManifest.name(slo), Refusal.words(e)))));
         }
     }
 
@@ -79,7 +80,7 @@ class PrometheusRules {
                 false,
                 "NotWritten",
                 SloStatusFactory.bounded("the PrometheusRule %s can't be written: %s"
-                        .formatted(RuleManifest.name(slo), e.getMessage())));
+                        .formatted(RuleManifest.name(slo), Refusal.words(e))));
     }
 
     private static Standing taken(ServiceSLO slo) {

@@ -4,6 +4,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.Apply;
 import dev.siaga.operator.OwnedObjects;
+import dev.siaga.operator.Refusal;
 import dev.siaga.rules.traffic.DnsRecord;
 import dev.siaga.rules.traffic.NameAnswer;
 import dev.siaga.traffic.DnsManifest.Names;
@@ -63,7 +64,7 @@ class DnsEndpoints {
             objects.lookAgain();
             return new Outcome.Failed(
                     "NotWritten",
-                    "the DNSEndpoint %s can't be written: %s".formatted(names.of(estate), e.getMessage()));
+                    "the DNSEndpoint %s can't be written: %s".formatted(names.of(estate), Refusal.words(e)));
         }
     }
 

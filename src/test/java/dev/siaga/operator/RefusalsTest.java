@@ -9,6 +9,8 @@ import dev.siaga.operator.Refusals.Whose;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +65,16 @@ class RefusalsTest {
         refusals.guard(ORDERS, "code 500", () -> answer(500, "failed calling webhook"));
 
         assertEquals(List.of("code 500: failed calling webhook"), told());
+    }
+
+    @Test
+    void ofAnApiServerThatDoesNotAnswerItIsToldWhy() {
+        var failure = new KubernetesClientException(
+                "An error has occurred.", new IOException(new ConnectException("Connection refused")));
+
+        assertEquals(
+                "its Events: Connection refused",
+                refusals.refused(ORDERS, "its Events", failure).text());
     }
 
     @Test

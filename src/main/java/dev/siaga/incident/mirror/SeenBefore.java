@@ -1,5 +1,6 @@
 package dev.siaga.incident.mirror;
 
+import dev.siaga.operator.Refusal;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -54,7 +55,7 @@ class SeenBefore {
             if (e.getCode() <= 0) {
                 throw e;
             }
-            LOG.warnf("the ConfigMap %s/%s can't be read: %s", namespace, NAME, e.getMessage());
+            LOG.warnf("the ConfigMap %s/%s can't be read: %s", namespace, NAME, Refusal.words(e));
         }
         return written;
     }
@@ -75,7 +76,7 @@ class SeenBefore {
                     .addToData(KEY, String.join(" ", now))
                     .build());
         } catch (KubernetesClientException e) {
-            LOG.warnf("the ConfigMap %s/%s can't be written: %s", namespace, NAME, e.getMessage());
+            LOG.warnf("the ConfigMap %s/%s can't be written: %s", namespace, NAME, Refusal.words(e));
         }
         // Tried again with the next change: incidents don't wait for it.
         written = now;

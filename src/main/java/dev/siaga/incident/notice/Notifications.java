@@ -6,6 +6,7 @@ import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.adapter.wire.WrittenYaml;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.operator.Purpose;
+import dev.siaga.operator.Refusal;
 import dev.siaga.rules.incident.RoutingTable;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -56,7 +57,7 @@ public sealed interface Notifications {
         } catch (MalformedAnswer e) {
             return new Unusable("ConfigMap %s: %s".formatted(CONFIG_MAP, e.getMessage()));
         } catch (KubernetesClientException e) {
-            return new Unusable("ConfigMap %s can't be read: %s".formatted(CONFIG_MAP, e.getMessage()));
+            return new Unusable("ConfigMap %s can't be read: %s".formatted(CONFIG_MAP, Refusal.words(e)));
         }
     }
 }
