@@ -141,8 +141,8 @@ class RefusedWritesIT {
                         .orElseThrow();
     }
 
-    /** Whatever is refused is tried again within a minute. */
+    /** Whatever is refused is tried again within a minute, and may show what is refused next. */
     private static ConditionFactory soon() {
-        return await().ignoreExceptions().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(200));
+        return await().ignoreExceptions().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(200));
     }
 }

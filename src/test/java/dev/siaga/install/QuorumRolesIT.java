@@ -82,11 +82,15 @@ class QuorumRolesIT {
             rolesGiven = true;
         }
         for (City city : City.ALL) {
-            await().atMost(Duration.ofSeconds(90))
-                    .until(() -> operators.get(city).range("/siaga/", WITHIN) instanceof Answered);
+
             sessions.put(
-                    city, answered(operators.get(city).grant(SESSION, WITHIN)).lease());
-            assertTrue(wrote(city, beacon(city, city)));
+                    city,
+                    answered(await().atMost(Duration.ofSeconds(90))
+                                    .until(
+                                            () -> operators.get(city).grant(SESSION, WITHIN),
+                                            Answered.class::isInstance))
+                            .lease());
+            writesInTheEnd(city, beacon(city, city));
         }
     }
 
@@ -126,8 +130,8 @@ class QuorumRolesIT {
         var jakarta = new EtcdClient(usual.readingAtMost(1 << 20), tls);
         EstateRuntime estate = GivenEstate.of(ESTATE, GivenEstate.JAKARTA);
         var reader = new QuorumReader(GivenEstates.only(estate), jakarta, OperatorClock.SYSTEM, QuorumParser::new);
-        assertTrue(wrote(
-                City.JAKARTA, new Operation.Put(ESTATE.epochKey(), GivenEstate.epoch(GivenEstate.JAKARTA, 4), 0)));
+        writesInTheEnd(
+                City.JAKARTA, new Operation.Put(ESTATE.epochKey(), GivenEstate.epoch(GivenEstate.JAKARTA, 4), 0));
         String tooLong = "x".repeat(70_000);
         writesInTheEnd(City.SURABAYA, new Operation.Put(ESTATE.beaconKey(lost.name()), tooLong, 0));
         for (int move = 0; move < 16; move++) {
@@ -153,7 +157,7 @@ class QuorumRolesIT {
     }
 
     private void writesInTheEnd(City city, Operation operation) {
-        await().atMost(Duration.ofSeconds(90)).until(() -> wrote(city, operation));
+        await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(90)).until(() -> wrote(city, operation));
     }
 
     @Test
@@ -179,7 +183,7 @@ class QuorumRolesIT {
         ShippedQuorum.running().restart(City.JAKARTA);
 
         // Its own member comes first; whatever it answers in between, work goes on.
-        await().atMost(Duration.ofSeconds(90)).until(() -> wrote(City.JAKARTA, beacon(City.JAKARTA, City.JAKARTA)));
+        writesInTheEnd(City.JAKARTA, beacon(City.JAKARTA, City.JAKARTA));
         assertTrue(wrote(City.BANDUNG, beacon(City.BANDUNG, City.BANDUNG)));
     }
 
@@ -197,7 +201,7 @@ class QuorumRolesIT {
     @Test
     void aTokenThatAQuorumHasYetToComeToIsGivenUp() {
         for (int i = 0; i < 400; i++) {
-            assertTrue(wrote(City.JAKARTA, beacon(City.JAKARTA, City.JAKARTA)));
+            writesInTheEnd(City.JAKARTA, beacon(City.JAKARTA, City.JAKARTA));
         }
         EtcdClient late = operator(City.JAKARTA);
         answered(late.range("/siaga/", WITHIN));

@@ -168,8 +168,8 @@ class PageIT {
     void what_changes_is_shown_within_two_seconds_and_everybody_can_use_the_page() {
         browser.signIn(token("reader", Reviews.AUDIENCE));
         browser.await(SOON, "#link", "Live");
-        assertTrue(browser.text(ESTATE + " .level").startsWith("Siaga 1"), browser.text(ESTATE));
-        assertEquals("none", browser.text(ESTATE + " .holder"));
+        browser.await(SOON, ESTATE + " .level", "Siaga 1");
+        browser.await(SOON, ESTATE + " .holder", "none");
         browser.await(SOON, "#city-orders-orders-bandung", "Nothing is known of it yet");
         browser.await(SOON, "#service-orders-orders-jakarta-api", "api: none works");
 
@@ -203,6 +203,7 @@ class PageIT {
     void whoever_looks_for_one_city_or_service_sees_that_and_goes_on_seeing_it_when_something_changes() {
         browser.signIn(token("reader", Reviews.AUDIENCE));
         browser.await(SOON, "#link", "Live");
+        browser.await(SOON, "#city-orders-orders-bandung", "bandung");
 
         browser.press("/");
         browser.press("band");

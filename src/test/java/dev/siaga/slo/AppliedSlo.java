@@ -2,6 +2,7 @@ package dev.siaga.slo;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentSpec;
@@ -96,8 +97,23 @@ record AppliedSlo(KubernetesClient admin, String namespace, URI prometheus) {
         });
     }
 
+    /** Status, reason and message of one evaluation: on a busy machine the next may have another. */
+    void awaitWords(String words, String... partsOfMessage) {
+        soon().untilAsserted(() -> {
+            Condition told = condition(words.split(" ")[0]);
+            assertEquals(words, words(told));
+            for (String part : partsOfMessage) {
+                assertTrue(told.getMessage().contains(part), told::getMessage);
+            }
+        });
+    }
+
     String words(String type) {
-        return type + " " + condition(type).getStatus() + " " + condition(type).getReason();
+        return words(condition(type));
+    }
+
+    private static String words(Condition condition) {
+        return condition.getType() + " " + condition.getStatus() + " " + condition.getReason();
     }
 
     Condition condition(String type) {

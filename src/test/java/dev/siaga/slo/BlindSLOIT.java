@@ -95,8 +95,7 @@ class BlindSLOIT extends MeasuredService {
     void a_service_that_never_existed_says_so() {
         slo.apply(BLIND_SOON, AppliedSlo.ratio("nobody_errors_total", "nobody_total"));
 
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False NoData", slo.words("Evaluated")));
-        assertTrue(slo.condition("Evaluated").getMessage().contains("no samples for sum(increase(nobody_total[5s]))"));
+        slo.awaitWords("Evaluated False NoData", "no samples for sum(increase(nobody_total[5s]))");
         slo.awaitTold("absent/jakarta/api SEV4");
 
         page.set("nobody_total", 0);
@@ -107,9 +106,7 @@ class BlindSLOIT extends MeasuredService {
     void broken_promql_is_named_with_prometheus_own_error() {
         slo.apply(BLIND_SOON, AppliedSlo.ratio("requests_total{code=~\"5..", "requests_total"));
 
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False QueryWrong", slo.words("Evaluated")));
-        String message = slo.condition("Evaluated").getMessage();
-        assertTrue(message.contains("bad_data: ") && message.contains("parse error: unterminated"), message);
+        slo.awaitWords("Evaluated False QueryWrong", "bad_data: ", "parse error: unterminated");
         assertEquals(
                 "sum(increase(requests_total{code=~\"5..[5s]))",
                 slo.status().evidence().get(1).query());
@@ -121,9 +118,7 @@ class BlindSLOIT extends MeasuredService {
         traffic.start();
         slo.removeToken();
         slo.apply(BLIND_SOON, ratio());
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False QueryFailed", slo.words("Evaluated")));
-        String message = slo.condition("Evaluated").getMessage();
-        assertTrue(message.contains("there is no Secret prometheus-token in this namespace"), message);
+        slo.awaitWords("Evaluated False QueryFailed", "there is no Secret prometheus-token in this namespace");
 
         slo.awaitTold("blind/jakarta/http://127.0.0.1:9090 SEV3");
         assertTrue(slo.incidents().getFirst().summary().contains("there is no Secret prometheus-token"));
@@ -139,18 +134,13 @@ class BlindSLOIT extends MeasuredService {
         slo.apply(ratio());
         slo.change("{\"spec\": {\"prometheus\": {\"bearerSecret\": \"not-granted\"}}}");
 
-        AppliedSlo.soon().untilAsserted(() -> {
-            assertEquals("Evaluated False QueryFailed", slo.words("Evaluated"));
-            String message = slo.condition("Evaluated").getMessage();
-            assertTrue(message.contains("the operator may not read the Secret not-granted: grant"), message);
-        });
+        slo.awaitWords("Evaluated False QueryFailed", "the operator may not read the Secret not-granted: grant");
     }
 
     @Test
     void a_time_zone_that_is_none_is_invalid() {
         slo.apply(AppliedSlo.ratio("a", "b").replace("length: 1h", "type: CalendarMonth, timeZone: Asia/Atlantis"));
 
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False Invalid", slo.words("Evaluated")));
-        assertTrue(slo.condition("Evaluated").getMessage().contains("Asia/Atlantis"));
+        slo.awaitWords("Evaluated False Invalid", "Asia/Atlantis");
     }
 }

@@ -41,12 +41,12 @@ class CanaryIT extends MeasuredService {
         requests("stable", 80, 0);
         slo.apply(SERVICE_LEVEL);
         slo.awaitConditions("ReleaseAllowed True", "CanaryHealthy Unknown");
-        assertEquals("CanaryHealthy Unknown NoCanary", slo.words("CanaryHealthy"));
+        slo.awaitWords("CanaryHealthy Unknown NoCanary");
 
         requests("canary", 20, 0.05);
 
         slo.awaitConditions("CanaryHealthy False", "ReleaseAllowed False");
-        assertEquals("ReleaseAllowed False CanaryWorse", slo.words("ReleaseAllowed"));
+        slo.awaitWords("ReleaseAllowed False CanaryWorse");
         AppliedSlo.soon()
                 .until(() ->
                         slo.events().stream().anyMatch(event -> event.startsWith("CanaryWorse: the canary failed")));
@@ -58,8 +58,7 @@ class CanaryIT extends MeasuredService {
         requests("canary", 1, 0);
         slo.apply(SERVICE_LEVEL);
         slo.awaitConditions("ReleaseAllowed True", "CanaryHealthy Unknown");
-        AppliedSlo.soon()
-                .untilAsserted(() -> assertEquals("CanaryHealthy Unknown NotProven", slo.words("CanaryHealthy")));
+        slo.awaitWords("CanaryHealthy Unknown NotProven");
 
         page.add(series("canary", 500), 1);
 

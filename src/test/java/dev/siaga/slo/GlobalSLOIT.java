@@ -104,7 +104,7 @@ class GlobalSLOIT {
     @Test
     void errors_in_one_city_burn_the_budget_of_all_and_the_city_that_speaks_opens_one_incident() {
         slo.apply(global());
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False NoEstate", slo.words("Evaluated")));
+        slo.awaitWords("Evaluated False NoEstate");
         OtherCity other = applyEstateAndStartBandung();
         slo.awaitConditions("Evaluated True", "BudgetAvailable True", "Burning False", "ReleaseAllowed True");
         AppliedSlo.soon()
@@ -118,13 +118,10 @@ class GlobalSLOIT {
         slo.awaitConditions("Evaluated True", "Burning True", "ReleaseAllowed False");
         AppliedSlo.soon().until(() -> other.last().orElseThrow().alarm() instanceof Alarm.Firing);
         AppliedSlo.soon().untilAsserted(this::assertBothShowTheSame);
-        assertTrue(
-                slo.status()
-                        .evidence()
-                        .getFirst()
-                        .answer()
-                        .matches("jakarta 0 of .*, bandung .* of .*, surabaya silent"),
-                slo.status().evidence().toString());
+        AppliedSlo.soon().untilAsserted(() -> {
+            String answer = slo.status().evidence().getFirst().answer();
+            assertTrue(answer.matches("jakarta 0 of .*, bandung .* of .*, surabaya silent"), answer);
+        });
         assertEquals(List.of(), burns());
 
         delete(estate.key().holderKey());
@@ -144,16 +141,14 @@ class GlobalSLOIT {
         awaitSumOfBoth();
 
         other.killPrometheus();
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False CityBlind", slo.words("Evaluated")));
-        assertTrue(message().contains("bandung: no answer: http://127.0.0.1:9091"), message());
+        slo.awaitWords("Evaluated False CityBlind", "bandung: no answer: http://127.0.0.1:9091");
         assertEquals("ReleaseAllowed Unknown CityBlind", slo.words("ReleaseAllowed"));
 
         other.startPrometheus();
         slo.awaitConditions("Evaluated True", "Burning False");
 
         slo.change("spec: {objective: 80}");
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False CitiesDiffer", slo.words("Evaluated")));
-        assertTrue(message().contains("bandung: it counts by another spec: apply the same manifest"), message());
+        slo.awaitWords("Evaluated False CitiesDiffer", "bandung: it counts by another spec: apply the same manifest");
     }
 
     @Test
@@ -191,8 +186,7 @@ class GlobalSLOIT {
         OperatorCity.running().stallQuorum();
         traffic.failing(0);
         other.traffic().failing(0);
-        AppliedSlo.soon()
-                .untilAsserted(() -> assertEquals("Evaluated False QuorumUnreachable", slo.words("Evaluated")));
+        slo.awaitWords("Evaluated False QuorumUnreachable");
         Patience.throughout(Duration.ofSeconds(15), () -> {
             assertEquals("Burning True SEV2", slo.words("Burning"));
             assertEquals("BudgetAvailable Unknown NotMeasured", slo.words("BudgetAvailable"));

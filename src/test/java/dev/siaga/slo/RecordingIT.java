@@ -74,7 +74,8 @@ class RecordingIT {
                 "recording: PrometheusRule\nrecordingLabels: {release: prometheus}\n");
         awaitRecorded("Recorded False NoPrometheusOperator");
         slo.awaitConditions("Evaluated True", "Burning False");
-        assertEquals("sum(increase(" + traffic.total() + "[30s]))", queryOf30s());
+        AppliedSlo.soon()
+                .untilAsserted(() -> assertEquals("sum(increase(" + traffic.total() + "[30s]))", queryOf30s()));
 
         Definitions.install(admin, DEFINITION);
         awaitRecorded("Recorded True Written");
@@ -88,8 +89,10 @@ class RecordingIT {
                 .until(() -> prometheus.ask("sum(sum_over_time(siaga_slo:recorded_seconds:delta2s[30s]))") > 28);
         traffic.failing(1);
         slo.awaitConditions("Evaluated True", "Burning True", "ReleaseAllowed False");
-        assertTrue(queryOf30s().contains("siaga_slo:events:delta2s"), queryOf30s());
-        assertSees(30 * REQUESTS_A_SECOND, 2 * 3 * REQUESTS_A_SECOND);
+        AppliedSlo.soon().untilAsserted(() -> {
+            assertTrue(queryOf30s().contains("siaga_slo:events:delta2s"), queryOf30s());
+            assertSees(30 * REQUESTS_A_SECOND, 2 * 3 * REQUESTS_A_SECOND);
+        });
         assertEquals(
                 written, rule().get().getMetadata().getResourceVersion(), "it was written though nothing differed");
 

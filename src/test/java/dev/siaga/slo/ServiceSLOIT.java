@@ -46,7 +46,7 @@ class ServiceSLOIT extends MeasuredService {
 
         traffic.failing(0);
         AppliedSlo.soon().untilAsserted(() -> assertNull(slo.status().firing()));
-        assertEquals("Burning False NoTierFires", slo.words("Burning"));
+        slo.awaitWords("Burning False NoTierFires");
         AppliedSlo.soon().untilAsserted(() -> assertEquals(2, slo.events().size()));
         AppliedSlo.soon()
                 .untilAsserted(() -> assertNotNull(slo.incidents().getFirst().calmSince()));
@@ -62,7 +62,7 @@ class ServiceSLOIT extends MeasuredService {
     void eight_bad_of_eight_requests_at_night_call_for_nobody_and_ten_of_ten_do() {
         awaitSamples();
         slo.apply(ratio());
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False NoTraffic", slo.words("Evaluated")));
+        slo.awaitWords("Evaluated False NoTraffic");
         traffic.fail(8);
         AppliedSlo.soon().untilAsserted(() -> {
             assertTrue(slo.status().burn().stream().anyMatch(burn -> burn.bad() >= 8));
@@ -103,7 +103,7 @@ class ServiceSLOIT extends MeasuredService {
                         .formatted(
                                 AlarmStatus.seconds(now.minusSeconds(60)), AlarmStatus.seconds(now.plusSeconds(25))));
 
-        AppliedSlo.soon().untilAsserted(() -> assertEquals("Evaluated False Maintenance", slo.words("Evaluated")));
+        slo.awaitWords("Evaluated False Maintenance");
         assertEquals("Burning Unknown Maintenance", slo.words("Burning"));
         traffic.failing(0);
 

@@ -100,31 +100,15 @@ class PublicNamesIT {
 
         Definitions.install(admin, DEFINITION);
         awaitNames("True Published");
-        assertEquals(1, events("NoExternalDNS"));
-        // A busy machine may let the permit end for a moment, and the names go with it.
-        soon().untilAsserted(() -> assertEquals(
-                List.of(
-                        "db.example.org A 45 [203.0.113.10, 203.0.113.11]",
-                        "db.example.org AAAA 45 [2001:db8::10]",
-                        "ro.example.org A 45 [203.0.113.32]",
-                        "api.example.org CNAME 45 [lb.jakarta.example.net]"),
-                records("estate")));
-        assertEquals(List.of("api.jakarta.example.org CNAME 45 [lb.jakarta.example.net]"), records("city"));
-        assertBelongs("estate");
-        assertBelongs("city");
-        assertEquals(5, policy().getStatus().publicNames().size());
-        assertEquals(
-                "api.jakarta.example.org",
-                policy().getStatus().publicNames().getLast().host());
+        soon().untilAsserted(() -> assertEquals(1, events("NoExternalDNS")));
+        // A busy machine may let the permit end for a moment, and the names go with it. The status follows them.
+        soon().untilAsserted(this::assertAllPublished);
 
         endpoint("estate")
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"spec\":{\"endpoints\":[{\"dnsName\":\"db.example.org\",\"recordType\":\"A\",\"targets\":[\"198.51.100.1\"]}]}}");
-        soon().untilAsserted(() -> assertEquals(4, records("estate").size()));
-        assertTrue(
-                records("estate").getFirst().contains("203.0.113.10"),
-                () -> records("estate").toString());
+        soon().untilAsserted(this::assertAllPublished);
 
         policies().withName("orders").patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"publicNames\":null}}");
         soon().untilAsserted(() -> assertNull(endpoint("estate").get()));
@@ -215,6 +199,22 @@ class PublicNamesIT {
         awaitNames("True Published");
         assertEquals(List.of("api.jakarta.example.org CNAME 45 [lb.jakarta.example.net]"), records("city"));
         assertNull(endpoint("estate").get());
+    }
+
+    private void assertAllPublished() {
+        assertEquals(
+                List.of(
+                        "db.example.org A 45 [203.0.113.10, 203.0.113.11]",
+                        "db.example.org AAAA 45 [2001:db8::10]",
+                        "ro.example.org A 45 [203.0.113.32]",
+                        "api.example.org CNAME 45 [lb.jakarta.example.net]"),
+                records("estate"));
+        assertEquals(List.of("api.jakarta.example.org CNAME 45 [lb.jakarta.example.net]"), records("city"));
+        assertBelongs("estate");
+        assertBelongs("city");
+        var told = policy().getStatus().publicNames();
+        assertEquals(5, told.size());
+        assertEquals("api.jakarta.example.org", told.getLast().host());
     }
 
     private void jakartaHoldsPrimacy() {

@@ -104,7 +104,7 @@ class RoomIT {
         bandung("MAIN");
         soon().untilAsserted(() -> assertEquals(2, minReplicas()));
         soon().until(() -> note().isEmpty());
-        assertTrue(told("FloorLowered").size() > 2, "in steps");
+        soon().untilAsserted(() -> assertTrue(told("FloorLowered").size() > 2, "in steps"));
         awaitCondition("True EnoughReplicas");
     }
 

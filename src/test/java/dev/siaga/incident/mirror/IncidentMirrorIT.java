@@ -12,7 +12,6 @@ import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
-import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.notify.Receiver;
 import dev.siaga.api.v1alpha1.Incident;
@@ -122,7 +121,7 @@ class IncidentMirrorIT {
         soon(() -> assertEquals("Closed", city.status("api-2").phase()));
         soon(() -> assertEquals(Optional.empty(), head(deleted)));
         soon(() -> assertEquals(Optional.empty(), head(uid("api-2"))));
-        assertEquals("False Ended", city.condition("api-2", "Mirrored"));
+        soon(() -> assertEquals("False Ended", city.condition("api-2", "Mirrored")));
     }
 
     @Test
@@ -307,16 +306,18 @@ class IncidentMirrorIT {
     }
 
     private Optional<Head> head(String uid) {
-        return store.read(sample.key())
-                        instanceof Answered<IncidentStore.Reading>(IncidentStore.Reading reading, Revision _)
-                ? Optional.ofNullable(reading.heads().get(uid)).map(Held::value)
-                : Optional.empty();
+        return Optional.ofNullable(
+                        answered(() -> store.read(sample.key())).heads().get(uid))
+                .map(Held::value);
     }
 
     private Body body(String uid) {
-        return store.body(sample.key(), uid) instanceof Answered<Optional<Body>>(Optional<Body> body, Revision _)
-                ? body.orElseThrow()
-                : null;
+        return answered(() -> store.body(sample.key(), uid)).orElseThrow();
+    }
+
+    /** No answer must not pass as "there is none". */
+    private static <T> T answered(Callable<QuorumAnswer<T>> question) {
+        return ((Answered<T>) await().atMost(SOON).until(question, Answered.class::isInstance)).value();
     }
 
     private void write(Head head, Body body) {
@@ -330,7 +331,7 @@ class IncidentMirrorIT {
 
     private void put(String key, String value) {
         Txn write = Txn.always(new Operation.Put(key, value, 0));
-        await().atMost(SOON).until(() -> etcd.txn(write, WITHIN) instanceof QuorumAnswer.Answered);
+        answered(() -> etcd.txn(write, WITHIN));
     }
 
     private static List<String> sent(Receiver receiver, String uid) {
