@@ -24,7 +24,7 @@ public final class RetriedCall<S> {
     private final String about;
     private final Executor threads;
     private final Duration pause;
-    /** Ends the pause after a failure. What is new may be urgent, and perhaps only one listener of many has failed. */
+    /** Ends the pause after a failure. What is new may be urgent, and may be taken. */
     private final Semaphore changed = new Semaphore(0);
 
     private Optional<News<S>> latest = Optional.empty();

@@ -35,7 +35,6 @@ class Deliveries {
     private final Couriers couriers;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Journey> underway = new ConcurrentHashMap<>();
-    private final Map<String, String> lastInLine = new ConcurrentHashMap<>();
     private final Map<String, Long> turns = new ConcurrentHashMap<>();
 
     Deliveries(Couriers couriers) {
@@ -47,22 +46,6 @@ class Deliveries {
         underway.values().removeIf(j -> System.nanoTime() - j.begun() > UNCLAIMED.toNanos());
         underway.computeIfAbsent(
                 key, _ -> new Journey(threads.submit(() -> attempt(key, sink, task)), System.nanoTime()));
-    }
-
-    /** The same, but not while another of this line is on its way: a slow sink must not hear an old state last. Says whether it is sent. */
-    boolean startInLine(String line, String key, Supplier<Sink> sink, Function<Courier, Receipt> task) {
-        lastInLine.values().removeIf(this::ended);
-        if (!lastInLine.getOrDefault(line, key).equals(key)) {
-            return false;
-        }
-        start(key, sink, task);
-        lastInLine.put(line, key);
-        return true;
-    }
-
-    private boolean ended(String key) {
-        Journey journey = underway.get(key);
-        return journey == null || journey.receipt().isDone();
     }
 
     /** The receipt, once; empty while it is still on its way after so long a wait. */
@@ -92,7 +75,8 @@ class Deliveries {
         }
     }
 
-    private Receipt attempt(String key, Supplier<Sink> sink, Function<Courier, Receipt> task) {
+    /** Does it on the thread of whoever asks. */
+    Receipt attempt(String key, Supplier<Sink> sink, Function<Courier, Receipt> task) {
         try {
             Receipt receipt = task.apply(couriers.to(sink.get()));
             LOG.debugf("delivery=%s receipt=%s", key, receipt);

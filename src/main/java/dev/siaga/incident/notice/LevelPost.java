@@ -1,6 +1,5 @@
 package dev.siaga.incident.notice;
 
-import dev.siaga.operator.RetriedCall;
 import dev.siaga.rules.incident.Courier.Receipt;
 import dev.siaga.rules.incident.LevelChange;
 import dev.siaga.rules.incident.Notice;
@@ -9,15 +8,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.jboss.logging.Logger;
 
 /**
  * Takes changes of an estate's readiness to whoever {@code siaga-notifications} says, again until each sink took or refused it; a later change
@@ -25,15 +19,13 @@ import org.jboss.logging.Logger;
  */
 @Singleton
 public class LevelPost {
-    private static final Logger LOG = Logger.getLogger(LevelPost.class);
     private static final Duration PAUSE = Duration.ofSeconds(10);
-    private static final Duration WAIT = Duration.ofSeconds(5);
     private static final Duration AFFIRM_EVERY = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
     private final Deliveries postman;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Map<String, RetriedCall<LevelChange>> estates = new ConcurrentHashMap<>();
+    private final Map<String, LevelLines> estates = new ConcurrentHashMap<>();
     private final Map<String, Long> turns = new ConcurrentHashMap<>();
 
     LevelPost(KubernetesClient client, Deliveries postman) {
@@ -42,10 +34,7 @@ public class LevelPost {
     }
 
     public void tell(LevelChange change) {
-        Set<String> settled = new HashSet<>();
-        estates.computeIfAbsent(
-                        estate(change), key -> new RetriedCall<>("estate=%s level".formatted(key), threads, PAUSE))
-                .say(change, () -> deliver(change, settled));
+        estates.computeIfAbsent(estate(change), _ -> lines(change)).tell(change);
     }
 
     /** Says it again to receivers that take silence for an end. May be called as often as one likes. */
@@ -68,40 +57,14 @@ public class LevelPost {
         });
     }
 
-    private void deliver(LevelChange change, Set<String> settled) {
-        switch (Notifications.of(client, change.namespace())) {
-            case Notifications.Absent _ -> {}
-            case Notifications.Unusable(String why) -> throw new IllegalStateException(why);
-            case Notifications.Usable who -> deliver(change, settled, who);
-        }
+    private LevelLines lines(LevelChange first) {
+        return new LevelLines(
+                estate(first), () -> Notifications.of(client, first.namespace()), this::send, threads, PAUSE);
     }
 
-    private void deliver(LevelChange change, Set<String> settled, Notifications.Usable who) {
-        Set<String> due = new HashSet<>(change.recipients(who.routes()));
-        due.removeAll(settled);
-        due.retainAll(who.sinks().keySet());
-        List<String> sent = due.stream().filter(sink -> send(change, sink, who)).toList();
-        long deadline = System.nanoTime() + WAIT.toNanos(); // for all together: the next change waits for this one
-        for (String sink : sent) {
-            Optional<Receipt> receipt =
-                    postman.claim(key(change, sink), Duration.ofNanos(deadline - System.nanoTime()));
-            if (receipt.isPresent() && !(receipt.get() instanceof Receipt.Later)) {
-                LOG.infof(
-                        "estate=%s level=%s sink=%s receipt=%s",
-                        estate(change), change.level().word(), sink, receipt.get());
-                settled.add(sink);
-            }
-        }
-        if (!settled.containsAll(due)) {
-            due.removeAll(settled);
-            throw new IllegalStateException("not taken by " + due);
-        }
-    }
-
-    private boolean send(LevelChange change, String sink, Notifications.Usable who) {
+    private Receipt send(LevelChange change, String sink, Notifications.Usable who) {
         String key = key(change, sink);
-        return postman.startInLine(
-                estate(change) + "/" + sink,
+        return postman.attempt(
                 key,
                 who.sinks().get(sink),
                 courier -> courier.deliver(Notice.of(change, change.concerns(sink, who.routes())), key));
