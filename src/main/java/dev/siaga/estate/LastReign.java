@@ -46,7 +46,7 @@ public final class LastReign {
                                 .anyMatch(Set.of(name, Member.deleted(name))::contains))
                         .isPresent();
         return !seen && looked instanceof Evidence.Observed o
-                ? o.with(Member.Stopped.unseen("whoever was primary"))
+                ? o.with(new Member.Unseen("whoever was primary"))
                 : looked;
     }
 

@@ -23,7 +23,7 @@ public final class CityReport {
         // A member that only answers reports is none of those that keep the city able to write.
         List<Member> members = evidence.members().stream()
                 .filter(m -> !(m instanceof Member.Running running) || running.canLead())
-                .filter(m -> !(m instanceof Member.Stopped stopped) || stopped.seen())
+                .filter(m -> !(m instanceof Member.Unseen))
                 .filter(m -> !replaced(m, evidence))
                 .toList();
         Optional<Member.Running> designated = evidence.designated();

@@ -101,20 +101,10 @@ public sealed interface Member {
      * {@code writes}: it answered as a primary all the same. Patroni sees a second later that a database has started.
      */
     record Stopped(String name, String state, Optional<Role> role, boolean writes) implements Member {
-        private static final String UNSEEN = "unseen";
         private static final String STOPPED = "stopped";
 
         public Stopped(String name, String state, Optional<Role> role) {
             this(name, state, role, false);
-        }
-
-        /** What may be there, though nobody has seen it: it proves nothing, and nobody waits for it to come back. */
-        public static Stopped unseen(String name) {
-            return new Stopped(name, UNSEEN, Optional.empty());
-        }
-
-        boolean seen() {
-            return !state.equals(UNSEEN);
         }
 
         private static final Set<String> WITHOUT_A_DATABASE = Set.of(
@@ -175,6 +165,9 @@ public sealed interface Member {
         }
     }
 
+    /** What may be there, though nobody has seen it: it proves nothing, and nobody waits for it to come back. */
+    record Unseen(String name) implements Member {}
+
     /** What Patroni calls the role. */
     enum Role {
         PRIMARY,
@@ -204,8 +197,8 @@ public sealed interface Member {
     default boolean seenUp() {
         return switch (this) {
             case Running r -> r.role() == Role.PRIMARY || r.role() == Role.PROMOTING;
-            case Stopped s -> s.seen() && !s.proven() && (s.state().equals("unknown") || !s.standby());
-            case Empty _, Gone _, Silent _ -> false;
+            case Stopped s -> !s.proven() && (s.state().equals("unknown") || !s.standby());
+            case Empty _, Gone _, Silent _, Unseen _ -> false;
         };
     }
 
@@ -215,7 +208,7 @@ public sealed interface Member {
             case Running r -> r.role() != Role.PRIMARY && r.role() != Role.PROMOTING;
             case Stopped s -> s.proven();
             case Empty _, Gone _ -> true;
-            case Silent _ -> false;
+            case Silent _, Unseen _ -> false;
         };
     }
 }

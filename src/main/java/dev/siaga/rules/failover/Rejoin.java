@@ -72,10 +72,8 @@ final class Rejoin {
 
     private static boolean comesBack(Member member) {
         return switch (member) {
-            case Member.Running _ -> false;
-            case Member.Stopped stopped -> stopped.seen();
-            case Member.Empty _ -> false;
-            case Member.Gone _, Member.Silent _ -> true;
+            case Member.Running _, Member.Empty _, Member.Unseen _ -> false;
+            case Member.Stopped _, Member.Gone _, Member.Silent _ -> true;
         };
     }
 
@@ -216,8 +214,10 @@ final class Rejoin {
     }
 
     private static boolean noneStarts(List<Member> members) {
-        return members.stream().anyMatch(m -> m instanceof Member.Stopped stopped && stopped.seen())
-                && members.stream().allMatch(m -> m instanceof Member.Stopped || m instanceof Member.Empty);
+        return members.stream().anyMatch(m -> m instanceof Member.Stopped)
+                && members.stream()
+                        .allMatch(m ->
+                                m instanceof Member.Stopped || m instanceof Member.Empty || m instanceof Member.Unseen);
     }
 
     /** By the clocks of two cities, which is enough to tell how long it is worth waiting for members. */
@@ -286,7 +286,7 @@ final class Rejoin {
         return switch (member) {
             case Member.Running _ -> true;
             case Member.Stopped stopped -> stopped.starting();
-            case Member.Empty _, Member.Gone _ -> false;
+            case Member.Empty _, Member.Gone _, Member.Unseen _ -> false;
             case Member.Silent _ -> true;
         };
     }

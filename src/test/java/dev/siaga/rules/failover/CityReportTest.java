@@ -40,7 +40,7 @@ class CityReportTest {
 
     @Test
     void whoeverWasPrimaryBeforeAPowerCutIsNoFurtherMember() {
-        Beacon beacon = report(LEADER, Member.Stopped.unseen("whoever was primary"));
+        Beacon beacon = report(LEADER, new Member.Unseen("whoever was primary"));
 
         assertEquals("1/1", beacon.healthy() + "/" + beacon.members());
     }
