@@ -34,9 +34,20 @@ public final class CandidateRanking {
         if (city.systemIdentifier().filter(last.systemIdentifier()::equals).isEmpty()) {
             return Optional.of("doesn't tell the estate's system identifier");
         }
-        return last.holds(dataOf(city, last), city.timeline(), city.position())
-                ? Optional.empty()
-                : Optional.of("has a log on timeline %d that is no part of the estate's".formatted(city.timeline()));
+        if (last.holds(dataOf(city, last), city.timeline(), city.position())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                rejoins(city, last)
+                        ? "has not finished rejoining: it can't take over yet"
+                        : "has a log on timeline %d that is no part of the estate's".formatted(city.timeline()));
+    }
+
+    /** A returning city streams the new timeline before its permit says so. It is no candidate yet, but that needn't be a fork. */
+    private static boolean rejoins(Beacon city, EpochRecord last) {
+        return city.role() == Beacon.Role.STANDBY
+                && city.permitEpoch() < last.epoch()
+                && city.timeline() == last.timeline();
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SiagaLevel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * How ready the estate is for the next fault, as the readiness levels of Indonesian disaster services name it. Siaga 1: writes are stopped
@@ -114,21 +113,12 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
         standbys.stream()
                 .map(q.beacons()::get)
                 .filter(Readiness::showsLog)
-                .forEach(beacon -> stranger(epoch, beacon).ifPresent(why -> three.add(beacon.city() + " " + why)));
+                .forEach(beacon -> CandidateRanking.stranger(epoch, beacon)
+                        .ifPresent(why -> three.add(beacon.city() + " " + why)));
     }
 
     /** Without a running database nothing is known of a city's data. That it doesn't stand by is told already. */
     private static boolean showsLog(Beacon beacon) {
         return beacon.role() != Beacon.Role.UNKNOWN;
-    }
-
-    /** A returning city streams the new timeline before its permit says so. It is no candidate yet, but that needn't be a fork. */
-    private static Optional<String> stranger(EpochRecord epoch, Beacon beacon) {
-        boolean rejoins = beacon.role() == Beacon.Role.STANDBY
-                && beacon.permitEpoch() < epoch.epoch()
-                && beacon.timeline() == epoch.timeline()
-                && beacon.systemIdentifier().equals(Optional.of(epoch.systemIdentifier()));
-        return CandidateRanking.stranger(epoch, beacon)
-                .map(why -> rejoins ? "has not finished rejoining: it can't take over yet" : why);
     }
 }
