@@ -33,6 +33,7 @@ public class PatroniNotes {
     private static final String FORGET = "{\"metadata\":{\"annotations\":{\"initialize\":null,\"history\":null}}}";
 
     private static final String CONFIG = "config";
+    private static final String UNCHANGED = "Patroni's configuration can't be changed: ";
 
     private final KubernetesClient client;
 
@@ -68,9 +69,10 @@ public class PatroniNotes {
             String config = ConfigText.changed(meta.getAnnotations().get(CONFIG), change);
             annotate(kept.get(), CONFIG, TextNode.valueOf(config));
             return Optional.empty();
-        } catch (MalformedAnswer | KubernetesClientException e) {
-            String why = e instanceof KubernetesClientException refused ? Refusal.words(refused) : e.getMessage();
-            return Optional.of("Patroni's configuration can't be changed: " + why);
+        } catch (MalformedAnswer e) {
+            return Optional.of(UNCHANGED + e.getMessage());
+        } catch (KubernetesClientException e) {
+            return Optional.of(UNCHANGED + Refusal.words(e));
         }
     }
 

@@ -27,7 +27,10 @@ public record Refusal(String what, String why, boolean decided) {
 
     /** The API server's own words, or why none came: what the client adds is for programmers. */
     public static String words(KubernetesClientException e) {
-        return Optional.ofNullable(e.getStatus()).map(Status::getMessage).orElseGet(() -> FailureText.of(e));
+        return Optional.ofNullable(e.getStatus())
+                .map(Status::getMessage)
+                .orElseGet(() ->
+                        (FailureText.speaksOfTheWay(e) ? "no answer from the API server: " : "") + FailureText.of(e));
     }
 
     private static boolean answered(KubernetesClientException e) {

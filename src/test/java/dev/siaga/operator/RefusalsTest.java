@@ -73,7 +73,7 @@ class RefusalsTest {
                 "An error has occurred.", new IOException(new ConnectException("Connection refused")));
 
         assertEquals(
-                "its Events: Connection refused",
+                "its Events: no answer from the API server: Connection refused",
                 refusals.refused(ORDERS, "its Events", failure).text());
     }
 
