@@ -18,7 +18,7 @@ public final class QuorumSight {
     static final Duration ELECTION = Duration.ofSeconds(5);
 
     /** The first question also loads classes and opens a connection: on a busy Node it may run out of time for that alone. */
-    private static final int FIRST_QUESTIONS = 2;
+    static final int FIRST_QUESTIONS = 2;
 
     /**
      * What of the quorum a city goes by: the revision at its last look, and whether it knows that the quorum was set back and hasn't heard of every
@@ -224,7 +224,7 @@ public final class QuorumSight {
     synchronized Quorum quorum() {
         boolean untried = firstQuestions > 0 && isNew();
         return silence.<Quorum>map(why -> new Quorum.Unreachable(why, since(lostAt), untried))
-                .or(writes::refusal)
+                .or(() -> writes.refusal(isNew()))
                 .orElseGet(() -> new Quorum.Reachable(
                         reading.holder(),
                         reading.epoch(),

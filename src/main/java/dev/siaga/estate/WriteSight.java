@@ -19,6 +19,8 @@ final class WriteSight {
     private final OperatorClock clock;
     private Optional<Refused> refused = Optional.empty();
     private long takenAt;
+    /** How many more writes may fail before it is known that the quorum takes none. */
+    private int firstWrites = QuorumSight.FIRST_QUESTIONS;
 
     WriteSight(OperatorClock clock) {
         this.clock = clock;
@@ -33,9 +35,11 @@ final class WriteSight {
                 boolean back = refused.isPresent();
                 refused = Optional.empty();
                 takenAt = now;
+                firstWrites = 0;
                 yield back;
             }
             case QuorumAnswer.Unavailable<?> u -> {
+                firstWrites = Math.max(0, firstWrites - 1);
                 refused = Optional.of(refusal(u, timing, now));
                 yield false;
             }
@@ -57,19 +61,21 @@ final class WriteSight {
                         Duration.ZERO,
                         lasting.filter(Refusal.NO_SPACE::equals).isPresent()
                                 ? Reason.QUORUM_FULL
-                                : Reason.QUORUM_REFUSES),
+                                : Reason.QUORUM_REFUSES,
+                        lasting.isEmpty() && firstWrites > 0),
                 since,
                 lasting.isPresent() ? now : takenAt + timing.permit().toNanos(),
                 now + timing.lease().toNanos());
     }
 
     /** Why the quorum counts as unreachable although it answers. A refusal that nobody has met again for a lease says nothing any more. */
-    Optional<Quorum.Unreachable> refusal() {
+    Optional<Quorum.Unreachable> refusal(boolean justStarted) {
         long now = clock.nanoTime();
         return refused.filter(r -> now - r.countsFrom() >= 0 && now - r.forgottenAt() < 0)
                 .map(r -> new Quorum.Unreachable(
                         r.told().why(),
                         Duration.ofNanos(now - r.since()),
-                        r.told().reason()));
+                        r.told().reason(),
+                        r.told().untried() && justStarted));
     }
 }

@@ -2,10 +2,13 @@ package dev.siaga.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readiness;
 import dev.siaga.rules.failover.ReadinessCourse;
 import dev.siaga.rules.words.SiagaLevel;
@@ -55,6 +58,28 @@ class FirstLookTest {
     }
 
     @Test
+    void a_first_write_that_comes_too_late_is_no_news_but_a_second_is() {
+        clock.passes(Duration.ofSeconds(10));
+        learns(true, true, true);
+
+        writeFails("no answer in 3 s");
+        assertInstanceOf(Quorum.Unreachable.class, estate.sight().quorum(), "nobody goes by it meanwhile");
+        assertEquals(SiagaLevel.NORMAL, toldAfterNormal());
+
+        writeFails("no answer in 3 s");
+        assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
+    }
+
+    @Test
+    void a_full_quorum_is_news_at_the_first_write() {
+        learns(true, true, true);
+
+        writeFails("etcdserver: mvcc: database space exceeded");
+
+        assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
+    }
+
+    @Test
     void what_never_gets_known_is_not_awaited_for_ever() {
         clock.passes(Duration.ofSeconds(14));
         assertTrue(FirstLook.isAwaited(estate));
@@ -70,6 +95,13 @@ class FirstLookTest {
                 .seen(estate.snapshot(clock.now()), Duration.ZERO)
                 .told()
                 .level();
+    }
+
+    private void writeFails(String why) {
+        estate.sight()
+                .wrote(
+                        new QuorumAnswer.Unavailable<>(why, true),
+                        estate.estate().timing());
     }
 
     private void learns(boolean quorum, boolean permit, boolean members) {

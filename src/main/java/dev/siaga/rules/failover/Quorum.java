@@ -8,7 +8,7 @@ import java.util.Optional;
 /** What a majority of the quorum said at the last look. */
 public sealed interface Quorum {
 
-    /** Whether an operator that has just started can't know yet if it answers. Nobody is elected meanwhile, but that is no news. */
+    /** Whether an operator that has just started can't know yet if it answers and takes writes. Nobody is elected meanwhile, but that is no news. */
     default boolean untried() {
         return false;
     }
@@ -18,10 +18,6 @@ public sealed interface Quorum {
      * old then, for they may be refused as well.
      */
     record Unreachable(String why, Duration since, Reason reason, boolean untried) implements Quorum {
-        public Unreachable(String why, Duration since, Reason reason) {
-            this(why, since, reason, false);
-        }
-
         public Unreachable(String why, Duration since, boolean untried) {
             this(why, since, Reason.QUORUM_UNREACHABLE, untried);
         }
