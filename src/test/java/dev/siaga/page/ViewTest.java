@@ -67,6 +67,28 @@ class ViewTest {
     }
 
     @Test
+    void an_estate_that_was_not_looked_at_yet_is_neither_normal_nor_without_a_primary() {
+        var unseen = new EstateLine(
+                "orders",
+                "orders",
+                0,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("the operator has just started"),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+
+        String html = rendered(new Board(NOON, "jakarta", true, List.of(unseen)));
+
+        assertTrue(html.contains("class=\"level\"><strong>not known<"), html);
+        assertTrue(html.contains("class=\"holder\">not known<"), html);
+    }
+
+    @Test
     void one_that_is_under_way_says_so() {
         String html = rendered(new MoveLine(
                 5,

@@ -40,6 +40,11 @@ public record EstateLine(
         }
     }
 
+    /** Whether this replica has looked at it. If not, nobody here knows that all is well, or that no city is primary. */
+    public boolean seen() {
+        return !cities.isEmpty();
+    }
+
     public List<Because> because() {
         List<Because> all = new ArrayList<>();
         if (level == WRITES_STOPPED) {
