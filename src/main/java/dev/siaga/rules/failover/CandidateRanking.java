@@ -34,20 +34,25 @@ public final class CandidateRanking {
         if (city.systemIdentifier().filter(last.systemIdentifier()::equals).isEmpty()) {
             return Optional.of("doesn't tell the estate's system identifier");
         }
-        if (last.holds(dataOf(city, last), city.timeline(), city.position())) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                rejoins(city, last)
-                        ? "has not finished rejoining: it can't take over yet"
-                        : "has a log on timeline %d that is no part of the estate's".formatted(city.timeline()));
+        return last.holds(dataOf(city, last), city.timeline(), city.position())
+                ? Optional.empty()
+                : Optional.of(unproven(city, last));
     }
 
-    /** A returning city streams the new timeline before its permit says so. It is no candidate yet, but that needn't be a fork. */
-    private static boolean rejoins(Beacon city, EpochRecord last) {
-        return city.role() == Beacon.Role.STANDBY
-                && city.permitEpoch() < last.epoch()
-                && city.timeline() == last.timeline();
+    /**
+     * Two usual states look like a fork for some seconds: a returning city streams the new timeline before its permit says so, and Patroni shows the
+     * earlier timeline for two more loops after its city has followed.
+     */
+    private static String unproven(Beacon city, EpochRecord last) {
+        boolean standby = city.role() == Beacon.Role.STANDBY;
+        boolean follows = city.permitEpoch() >= last.epoch();
+        if (standby && !follows && city.timeline() == last.timeline()) {
+            return "has not finished rejoining: it can't take over yet";
+        }
+        return standby && follows && city.timeline() < last.timeline()
+                ? "still shows the earlier timeline %d: it can't take over until that changes"
+                        .formatted(city.timeline())
+                : "has a log on timeline %d that is no part of the estate's".formatted(city.timeline());
     }
 
     /**

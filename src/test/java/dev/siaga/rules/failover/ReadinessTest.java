@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The primary, Jakarta, is at 1000; a recovery point ago it was at 900. */
 class ReadinessTest {
@@ -104,8 +106,15 @@ class ReadinessTest {
         assertEquals(new Readiness(SiagaLevel.SIAGA_2, List.of("bandung does not stand by")), readiness());
     }
 
-    @Test
-    void aCityThatStreamsTheNewTimelineUnderItsOldPermitIsNotCalledAFork() {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "2 | 1 | bandung has not finished rejoining: it can't take over yet",
+                "1 | 2 | bandung still shows the earlier timeline 1: it can't take over until that changes"
+            })
+    void aCityWhosePermitAndTimelineAreOneStepApartIsNotCalledAFork(long timeline, long permit, String reason) {
         estate.holder(JAKARTA, 2)
                 .beacon(new Beacon(
                         BANDUNG,
@@ -113,18 +122,15 @@ class ReadinessTest {
                         2,
                         2,
                         Optional.of(Given.SYSTEM),
-                        2,
+                        timeline,
                         new Lsn(1001),
-                        1,
+                        permit,
                         Given.GRACE,
                         0,
                         2,
                         Optional.empty()));
 
-        assertEquals(
-                new Readiness(
-                        SiagaLevel.SIAGA_3, List.of("bandung has not finished rejoining: it can't take over yet")),
-                readiness());
+        assertEquals(new Readiness(SiagaLevel.SIAGA_3, List.of(reason)), readiness());
     }
 
     @Test
