@@ -15,6 +15,7 @@ import dev.siaga.rules.failover.Reason;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +36,8 @@ class DecisionReports {
     private final LevelReports levels;
     private final MoveTraces traces;
     private final Map<EstateKey, Told> told = new ConcurrentHashMap<>();
+    private final Map<EstateKey, Told> announced = new ConcurrentHashMap<>();
+    private final Obstacles obstacles = new Obstacles();
 
     DecisionReports(
             Announcer announcer,
@@ -66,7 +69,26 @@ class DecisionReports {
         incidents.judge(estate.key(), seen, decision);
         situations.judge(estate, seen);
         levels.report(policy, estate.key(), seen);
+        tell(policy, estate, seen, decision, obstacle);
+    }
+
+    /** The log has every obstacle, and an Event only one that lasts. */
+    private void tell(
+            FailoverPolicy policy,
+            EstateRuntime estate,
+            Snapshot seen,
+            FailoverDecision decision,
+            Optional<String> obstacle) {
         Told now = new Told(decision.action(), decision.reason(), obstacle);
+        // A city that was primary stands by for the fence's grace before its permit says so.
+        Duration planned = decision instanceof FailoverDecision.MarkStandby
+                ? seen.estate().timing().fenceGrace(seen.evidence())
+                : Duration.ZERO;
+        Optional<String> lasting = obstacles.lasting(estate.key(), now.action(), obstacle, planned, seen.now());
+        Told event = new Told(now.action(), now.reason(), lasting);
+        if (!event.equals(announced.put(estate.key(), event))) {
+            announce(announcer, policy, decision, lasting);
+        }
         Told before = told.put(estate.key(), now);
         if (now.equals(before)) {
             return;
@@ -84,7 +106,6 @@ class DecisionReports {
                 traces.underway(estate).map(id -> "trace=" + id + " ").orElse(""),
                 decision.message(),
                 obstacle.map(o -> " (" + o + ")").orElse(""));
-        announce(announcer, policy, decision, obstacle);
     }
 
     static void announce(
@@ -119,6 +140,8 @@ class DecisionReports {
 
     void forget(EstateKey estate) {
         told.remove(estate);
+        announced.remove(estate);
+        obstacles.forget(estate);
         metrics.forget(estate);
         failovers.forget(estate);
         incidents.forget(estate);
