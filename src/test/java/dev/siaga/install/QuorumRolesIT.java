@@ -1,5 +1,7 @@
 package dev.siaga.install;
 
+import static dev.siaga.adapter.etcd.Answers.answered;
+import static dev.siaga.adapter.etcd.Answers.settled;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,7 +18,6 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
 import dev.siaga.adapter.etcd.QuorumSettings;
-import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
@@ -82,14 +83,9 @@ class QuorumRolesIT {
             rolesGiven = true;
         }
         for (City city : City.ALL) {
-
             sessions.put(
                     city,
-                    answered(await().atMost(Duration.ofSeconds(90))
-                                    .until(
-                                            () -> operators.get(city).grant(SESSION, WITHIN),
-                                            Answered.class::isInstance))
-                            .lease());
+                    settled(() -> operators.get(city).grant(SESSION, WITHIN)).lease());
             writesInTheEnd(city, beacon(city, city));
         }
     }
@@ -326,13 +322,6 @@ class QuorumRolesIT {
 
     private static String reason(QuorumAnswer<?> answer) {
         return assertInstanceOf(Unavailable.class, answer).reason();
-    }
-
-    private static <T> T answered(QuorumAnswer<T> answer) {
-        return switch (answer) {
-            case Answered<T>(T value, Revision _) -> value;
-            case Unavailable<T>(String reason, boolean _) -> throw new AssertionError(reason);
-        };
     }
 
     private Operation.Put beacon(City writer, City city) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -30,11 +31,17 @@ final class EtcdCalls {
     static final int OK = 200;
     private static final String DENIED = "etcdserver: permission denied";
 
+    /** A refusal is as good an answer as any. */
+    private static final Call<Boolean> ANY_QUESTION =
+            new Call<>("kv", "range", Encoding.key("/siaga/"), _ -> new Outcome.Done<>(true, Revision.NONE), true);
+
     private final EtcdGateway gateway;
     private final BoundedExchange exchange;
     private final Endpoints endpoints;
     private final Login login;
     private final Duration attempt;
+    /** The members with which the token is being tried. */
+    private final Set<URI> doubted = ConcurrentHashMap.newKeySet();
 
     EtcdCalls(EtcdGateway gateway, BoundedExchange exchange, Endpoints endpoints, Login login, Duration attempt) {
         this.gateway = gateway;
@@ -119,20 +126,52 @@ final class EtcdCalls {
                 : first;
         if (result instanceof Outcome.Failed<T>(String _, boolean sent)) {
             endpoints.failed(member, System.nanoTime());
-            if (sent) {
-                login.unanswered(token);
+            if (sent && token.isPresent()) {
+                doubt(member, token);
             }
         } else {
             endpoints.answered(member);
-            login.answered();
         }
         return result;
     }
 
+    /** Requests go on with the token meanwhile: most often the quorum is only slow, and a login would make it slower. */
+    private void doubt(URI member, Optional<String> token) {
+        if (doubted.add(member)) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    replaceIfToBlame(member, token);
+                } finally {
+                    doubted.remove(member);
+                }
+            });
+        }
+    }
+
+    /**
+     * A token holds the place in the quorum's log at which it was given, and etcd keeps whoever shows it waiting until its log has come that far. After
+     * a restore, or a new beginning, that takes as many writes as there had been before. Then a member answers only those who don't show it.
+     */
+    private void replaceIfToBlame(URI member, Optional<String> token) {
+        if (answers(member, Optional.empty()) && !answers(member, token)) {
+            long deadline = System.nanoTime() + attempt.toNanos();
+            if (logIn(member, token, "nothing, to the token from before", deadline) instanceof Outcome.Refused) {
+                login.forget(token);
+            }
+        }
+    }
+
+    private boolean answers(URI member, Optional<String> token) {
+        return !(send(member, ANY_QUESTION, token, System.nanoTime() + attempt.toNanos()) instanceof Outcome.Failed);
+    }
+
+    private Outcome<String> logIn(URI member, Optional<String> unknown, String reason, long deadline) {
+        return login.renew(unknown, reason, deadline, request -> send(member, request, Optional.empty(), deadline));
+    }
+
     /** The quorum didn't look at the request, for it asks who speaks first: so it is sent once more even when it must not run twice. */
     private <T> Outcome<T> askAsUser(URI member, Call<T> call, Optional<String> unknown, String reason, long deadline) {
-        return switch (login.renew(
-                unknown, reason, deadline, request -> send(member, request, Optional.empty(), deadline))) {
+        return switch (logIn(member, unknown, reason, deadline)) {
             case Outcome.Done<String>(String token, Revision _) -> send(member, call, Optional.of(token), deadline);
             case Outcome.Refused<String>(String why) -> new Outcome.Refused<>(why);
             case Outcome.Failed<String>(String why, boolean _) -> new Outcome.Failed<>(why, false);

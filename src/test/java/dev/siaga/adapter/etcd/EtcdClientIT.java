@@ -1,5 +1,7 @@
 package dev.siaga.adapter.etcd;
 
+import static dev.siaga.adapter.etcd.Answers.answered;
+import static dev.siaga.adapter.etcd.Answers.settled;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -289,7 +291,7 @@ class EtcdClientIT {
 
     /** Asks again where the quorum had no leader for a moment: the same put twice is the same. */
     private void put(String key, String value, long lease) {
-        awaitAnswer(() -> client.txn(Txn.always(new Operation.Put(key, value, lease)), WITHIN));
+        settled(() -> client.txn(Txn.always(new Operation.Put(key, value, lease)), WITHIN));
     }
 
     private void awaitAnswerOf(int member) {
@@ -297,11 +299,7 @@ class EtcdClientIT {
     }
 
     private void awaitRange(EtcdClient asked) {
-        awaitAnswer(() -> asked.range(key, WITHIN));
-    }
-
-    private static void awaitAnswer(Callable<QuorumAnswer<?>> question) {
-        await().atMost(PATIENCE).until(() -> question.call() instanceof Answered);
+        settled(() -> asked.range(key, WITHIN));
     }
 
     private EtcdClient clientOf(int... members) {
@@ -310,17 +308,5 @@ class EtcdClientIT {
                 .map(URI::create)
                 .toList();
         return new EtcdClient(new OtherEndpoints(settings, endpoints), tls);
-    }
-
-    /** The answer to a question that may be asked twice: for a moment the quorum may have no leader, as each pause of an earlier test ends with an election. */
-    private static <T> T settled(Callable<QuorumAnswer<T>> question) {
-        return answered(await().atMost(PATIENCE).until(question, Answered.class::isInstance));
-    }
-
-    private static <T> T answered(QuorumAnswer<T> answer) {
-        return switch (answer) {
-            case Answered<T>(T value, Revision _) -> value;
-            case Unavailable<T>(String reason, boolean _) -> throw new AssertionError(reason);
-        };
     }
 }

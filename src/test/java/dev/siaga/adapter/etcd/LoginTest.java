@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestProfile(ClientsOnly.class)
 class LoginTest {
     private static final Duration WITHIN = Duration.ofSeconds(5);
+    private static final Duration BRIEFLY = Duration.ofMillis(200);
     private static final Txn PUT = Txn.always(new Operation.Put("/siaga/a", "b", 0));
     private static final String EMPTY = "{\"code\":3,\"message\":\"etcdserver: user name is empty\"}";
     private static final String UNKNOWN = "{\"code\":16,\"message\":\"etcdserver: invalid auth token\"}";
@@ -59,6 +61,9 @@ class LoginTest {
     private volatile boolean keepsUsers = true;
     private volatile String password = "first";
     private volatile String token = "none yet";
+    /** Who gets no answer, by the token shown. */
+    private volatile Predicate<String> keptWaiting = _ -> false;
+
     private HttpServer member;
 
     @BeforeEach
@@ -67,6 +72,7 @@ class LoginTest {
         member.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         member.createContext("/v3/auth/authenticate", this::logIn);
         member.createContext("/v3/kv/txn", this::write);
+        member.createContext("/v3/kv/range", this::write);
         member.createContext("/v3/lease/keepalive", this::keepAlive);
         member.start();
         password("first");
@@ -113,6 +119,44 @@ class LoginTest {
 
         assertInstanceOf(Answered.class, client.txn(PUT, WITHIN));
         assertEquals(2, logins.get());
+    }
+
+    @Test
+    void aQuorumThatWasSilentIsShownTheSameToken() {
+        EtcdClient client = client();
+        client.txn(PUT, WITHIN);
+        keptWaiting = _ -> true;
+        for (int question = 0; question < 3; question++) {
+            assertInstanceOf(Unavailable.class, client.txn(PUT, BRIEFLY));
+        }
+        keptWaiting = _ -> false;
+
+        assertInstanceOf(Answered.class, client.txn(PUT, WITHIN));
+        assertEquals(1, logins.get());
+    }
+
+    @Test
+    void aTokenThatAloneGetsNoAnswerIsReplaced() {
+        EtcdClient client = client();
+        client.txn(PUT, WITHIN);
+        keptWaiting = token::equals;
+
+        Answers.settled(() -> client.txn(PUT, BRIEFLY));
+
+        assertEquals(2, logins.get());
+    }
+
+    @Test
+    void aTokenThatGetsNoAnswerIsForgottenWhereNoOtherIsGiven() {
+        EtcdClient client = client();
+        client.txn(PUT, WITHIN);
+        keptWaiting = token::equals;
+        keepsUsers = false;
+        password = "nobody's";
+
+        Answers.settled(() -> client.txn(PUT, BRIEFLY));
+
+        assertEquals(1, logins.get());
     }
 
     @Test
@@ -213,6 +257,9 @@ class LoginTest {
     }
 
     private void write(HttpExchange exchange) throws IOException {
+        if (keptWaiting.test(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            return;
+        }
         if (isKnown(exchange)) {
             written.incrementAndGet();
             answer(exchange, 200, DONE);

@@ -1,5 +1,6 @@
 package dev.siaga.incident.mirror;
 
+import static dev.siaga.adapter.etcd.Answers.settled;
 import static dev.siaga.incident.IncidentCity.deed;
 import static dev.siaga.incident.IncidentCity.stamp;
 import static org.awaitility.Awaitility.await;
@@ -10,8 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.notify.Receiver;
 import dev.siaga.api.v1alpha1.Incident;
@@ -307,17 +306,12 @@ class IncidentMirrorIT {
 
     private Optional<Head> head(String uid) {
         return Optional.ofNullable(
-                        answered(() -> store.read(sample.key())).heads().get(uid))
+                        settled(() -> store.read(sample.key())).heads().get(uid))
                 .map(Held::value);
     }
 
     private Body body(String uid) {
-        return answered(() -> store.body(sample.key(), uid)).orElseThrow();
-    }
-
-    /** No answer must not pass as "there is none". */
-    private static <T> T answered(Callable<QuorumAnswer<T>> question) {
-        return ((Answered<T>) await().atMost(SOON).until(question, Answered.class::isInstance)).value();
+        return settled(() -> store.body(sample.key(), uid)).orElseThrow();
     }
 
     private void write(Head head, Body body) {
@@ -331,7 +325,7 @@ class IncidentMirrorIT {
 
     private void put(String key, String value) {
         Txn write = Txn.always(new Operation.Put(key, value, 0));
-        answered(() -> etcd.txn(write, WITHIN));
+        settled(() -> etcd.txn(write, WITHIN));
     }
 
     private static List<String> sent(Receiver receiver, String uid) {
