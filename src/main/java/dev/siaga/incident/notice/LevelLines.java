@@ -5,12 +5,11 @@ import dev.siaga.rules.incident.Courier.Receipt;
 import dev.siaga.rules.incident.LevelChange;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -55,19 +54,23 @@ final class LevelLines {
     }
 
     private void route(LevelChange change, Notifications.Usable who) {
-        Set<String> due = new HashSet<>(change.recipients(who.routes()));
-        // This change may have replaced the one that ended a level: a sink must not go on believing in that level.
-        lines.forEach((sink, line) ->
-                line.latest().filter(last -> last.concerns(sink, who.routes())).ifPresent(_ -> due.add(sink)));
-        for (String sink : due) {
-            AtomicBoolean first = new AtomicBoolean(true);
-            // Later tries read the settings again: somebody may have mended the sink, or removed it.
-            lines.computeIfAbsent(sink, this::line)
-                    .say(
-                            change,
-                            () -> (first.getAndSet(false) ? Optional.of(who) : read())
-                                    .filter(now -> now.sinks().containsKey(sink))
-                                    .ifPresent(now -> deliver(change, sink, now)));
+        for (String sink : who.sinks().keySet()) {
+            // This change may have replaced the one that ended a level: a sink must not go on believing in that level.
+            Optional<LevelChange> last = Optional.ofNullable(lines.get(sink)).flatMap(RetriedCall::latest);
+            Predicate<Notifications.Usable> due = now -> now.sinks().containsKey(sink)
+                    && (change.recipients(now.routes()).contains(sink)
+                            || last.filter(told -> told.concerns(sink, now.routes()))
+                                    .isPresent());
+            if (due.test(who)) {
+                AtomicBoolean first = new AtomicBoolean(true);
+                // Later tries read the settings again: somebody may have mended the sink, or taken it out of the
+                // routes.
+                lines.computeIfAbsent(sink, this::line)
+                        .say(
+                                change,
+                                () -> (first.getAndSet(false) ? Optional.of(who) : read().filter(due))
+                                        .ifPresent(now -> deliver(change, sink, now)));
+            }
         }
     }
 

@@ -5,9 +5,11 @@ import static dev.siaga.rules.words.SiagaLevel.SIAGA_1;
 import static dev.siaga.rules.words.SiagaLevel.SIAGA_3;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.siaga.adapter.notify.Sink;
 import dev.siaga.adapter.notify.SinkAccess;
+import dev.siaga.lab.Patience;
 import dev.siaga.rules.incident.Courier.Receipt;
 import dev.siaga.rules.incident.LevelChange;
 import dev.siaga.rules.incident.RoutingTable;
@@ -34,9 +36,9 @@ import org.junit.jupiter.api.Test;
 class LevelLinesTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Receipt DOWN = new Receipt.Later("no answer", Optional.empty());
-    private static final RoutingTable ROUTES = new RoutingTable(List.of(
-            new Route(List.of(), List.of(), List.of(), List.of("chat"), List.of()),
-            new Route(List.of(Severity.SEV1), List.of(), List.of(), List.of("pager"), List.of())));
+    private static final Route TO_CHAT = new Route(List.of(), List.of(), List.of(), List.of("chat"), List.of());
+    private static final RoutingTable ROUTES = new RoutingTable(
+            List.of(TO_CHAT, new Route(List.of(Severity.SEV1), List.of(), List.of(), List.of("pager"), List.of())));
     private static final Supplier<Sink> RIGHT = at("http://right");
     private static final Supplier<Sink> WRONG = at("http://wrong");
 
@@ -113,6 +115,18 @@ class LevelLinesTest {
         settings = pager(RIGHT);
 
         hears("pager", "Siaga 1", "Normal");
+    }
+
+    @Test
+    void a_sink_that_is_taken_out_of_the_routes_is_not_told_what_was_on_its_way() {
+        settings = pager(WRONG);
+        tell(NORMAL, SIAGA_1);
+        await().atMost(SOON).until(() -> failures.get() > 0);
+
+        settings = new Notifications.Usable(
+                new RoutingTable(List.of(TO_CHAT)), Set.of(), Set.of(), Map.of("chat", RIGHT, "pager", RIGHT));
+
+        Patience.throughout(Duration.ofMillis(500), () -> assertFalse(heard.contains("pagerSiaga 1")));
     }
 
     private void tell(SiagaLevel before, SiagaLevel level) {
