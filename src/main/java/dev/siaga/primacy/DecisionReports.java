@@ -15,7 +15,6 @@ import dev.siaga.rules.failover.Reason;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,8 +35,7 @@ class DecisionReports {
     private final LevelReports levels;
     private final MoveTraces traces;
     private final Map<EstateKey, Told> told = new ConcurrentHashMap<>();
-    private final Map<EstateKey, Told> announced = new ConcurrentHashMap<>();
-    private final Obstacles obstacles = new Obstacles();
+    private final DecisionEvents events;
 
     DecisionReports(
             Announcer announcer,
@@ -48,6 +46,7 @@ class DecisionReports {
             LevelReports levels,
             MoveTraces traces) {
         this.announcer = announcer;
+        this.events = new DecisionEvents(announcer);
         this.metrics = metrics;
         this.failovers = failovers;
         this.incidents = incidents;
@@ -69,26 +68,12 @@ class DecisionReports {
         incidents.judge(estate.key(), seen, decision);
         situations.judge(estate, seen);
         levels.report(policy, estate.key(), seen);
-        tell(policy, estate, seen, decision, obstacle);
+        events.tell(policy, estate, decision, obstacle, seen.now());
+        log(estate, seen, decision, obstacle);
     }
 
-    /** The log has every obstacle, and an Event only one that lasts. */
-    private void tell(
-            FailoverPolicy policy,
-            EstateRuntime estate,
-            Snapshot seen,
-            FailoverDecision decision,
-            Optional<String> obstacle) {
+    private void log(EstateRuntime estate, Snapshot seen, FailoverDecision decision, Optional<String> obstacle) {
         Told now = new Told(decision.action(), decision.reason(), obstacle);
-        // A city that was primary stands by for the fence's grace before its permit says so.
-        Duration planned = decision instanceof FailoverDecision.MarkStandby
-                ? seen.estate().timing().fenceGrace(seen.evidence())
-                : Duration.ZERO;
-        Optional<String> lasting = obstacles.lasting(estate.key(), now.action(), obstacle, planned, seen.now());
-        Told event = new Told(now.action(), now.reason(), lasting);
-        if (!event.equals(announced.put(estate.key(), event))) {
-            announce(announcer, policy, decision, lasting);
-        }
         Told before = told.put(estate.key(), now);
         if (now.equals(before)) {
             return;
@@ -106,19 +91,6 @@ class DecisionReports {
                 traces.underway(estate).map(id -> "trace=" + id + " ").orElse(""),
                 decision.message(),
                 obstacle.map(o -> " (" + o + ")").orElse(""));
-    }
-
-    static void announce(
-            Announcer announcer, FailoverPolicy policy, FailoverDecision decision, Optional<String> obstacle) {
-        String reason = decision.reason().word();
-        if (decision.reason().warning() || obstacle.isPresent()) {
-            announcer.warning(
-                    policy,
-                    reason,
-                    decision.message() + obstacle.map(o -> ": " + o).orElse(""));
-        } else {
-            announcer.normal(policy, reason, decision.message());
-        }
     }
 
     /** This city's writers are led to that city. */
@@ -140,8 +112,7 @@ class DecisionReports {
 
     void forget(EstateKey estate) {
         told.remove(estate);
-        announced.remove(estate);
-        obstacles.forget(estate);
+        events.forget(estate);
         metrics.forget(estate);
         failovers.forget(estate);
         incidents.forget(estate);

@@ -5,6 +5,7 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.Fence;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Reason;
@@ -153,8 +154,20 @@ public class StandingBy {
      * permit to stand by would grant it, and the member promote itself. Within the grace such a wish has come to its end.
      */
     private static boolean settled(EstateRuntime estate) {
-        Duration grace = estate.estate().timing().fenceGrace(estate.evidence());
-        return estate.looks().standingByFor().compareTo(grace) >= 0;
+        return estate.looks().standingByFor().compareTo(grace(estate)) >= 0;
+    }
+
+    private static Duration grace(EstateRuntime estate) {
+        return estate.estate().timing().fenceGrace(estate.evidence());
+    }
+
+    /** How long this decision's act waits when all is well: only a city that was primary in an earlier epoch has to be {@link #settled}. */
+    static Duration plannedWait(EstateRuntime estate, FailoverDecision decision) {
+        return decision instanceof FailoverDecision.MarkStandby mark
+                        && estate.permit() instanceof Permit.Primary former
+                        && former.epoch() < mark.epoch()
+                ? grace(estate)
+                : Duration.ZERO;
     }
 
     /**

@@ -96,7 +96,7 @@ class EveryReasonTest {
                 .withPath("/api/v1/namespaces/orders/events")
                 .andReturn(201, new Event())
                 .once();
-        DecisionReports.announce(new Announcer(client), policy, new Hold(reason, WHY), Optional.empty());
+        new DecisionEvents(new Announcer(client)).tell(policy, estate, new Hold(reason, WHY), Optional.empty(), NOON);
         var request = server.takeRequest(30, TimeUnit.SECONDS);
         assertNotNull(request, "no Event was written");
         Event event = Serialization.unmarshal(request.getBody().readUtf8(), Event.class);

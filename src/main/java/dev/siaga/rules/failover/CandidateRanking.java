@@ -19,7 +19,7 @@ public final class CandidateRanking {
         return beacons.stream()
                 .filter(b -> estate.cities().contains(b.city()))
                 .filter(Beacon::canBePromoted)
-                .filter(b -> stranger(last, b).isEmpty())
+                .filter(b -> sameSystem(last, b) && inLineage(last, b))
                 .sorted(Comparator.comparing((Beacon b) -> b.standing().balked())
                         .thenComparing(Comparator.comparingLong(Beacon::timeline)
                                 .thenComparing(Beacon::position)
@@ -31,12 +31,18 @@ public final class CandidateRanking {
 
     /** Why a city's data isn't the estate's, so that no other city may follow it; empty when it is. */
     static Optional<String> stranger(EpochRecord last, Beacon city) {
-        if (city.systemIdentifier().filter(last.systemIdentifier()::equals).isEmpty()) {
+        if (!sameSystem(last, city)) {
             return Optional.of("doesn't tell the estate's system identifier");
         }
-        return last.holds(dataOf(city, last), city.timeline(), city.position())
-                ? Optional.empty()
-                : Optional.of(unproven(city, last));
+        return inLineage(last, city) ? Optional.empty() : Optional.of(unproven(city, last));
+    }
+
+    private static boolean sameSystem(EpochRecord last, Beacon city) {
+        return city.systemIdentifier().filter(last.systemIdentifier()::equals).isPresent();
+    }
+
+    private static boolean inLineage(EpochRecord last, Beacon city) {
+        return last.holds(dataOf(city, last), city.timeline(), city.position());
     }
 
     /**

@@ -1,0 +1,53 @@
+package dev.siaga.primacy;
+
+import dev.siaga.api.v1alpha1.FailoverPolicy;
+import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.operator.Announcer;
+import dev.siaga.rules.failover.FailoverDecision;
+import dev.siaga.rules.failover.Reason;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** One Event for each change of decision, and for an obstacle only if it lasts. */
+final class DecisionEvents {
+    private record Told(String action, Reason reason, Optional<String> obstacle) {}
+
+    private final Announcer announcer;
+    private final Map<EstateKey, Told> told = new ConcurrentHashMap<>();
+    private final Obstacles obstacles = new Obstacles();
+
+    DecisionEvents(Announcer announcer) {
+        this.announcer = announcer;
+    }
+
+    void tell(
+            FailoverPolicy policy,
+            EstateRuntime estate,
+            FailoverDecision decision,
+            Optional<String> obstacle,
+            Instant now) {
+        Optional<String> lasting = obstacles.lasting(
+                estate.key(), decision.action(), obstacle, StandingBy.plannedWait(estate, decision), now);
+        Told event = new Told(decision.action(), decision.reason(), lasting);
+        if (event.equals(told.put(estate.key(), event))) {
+            return;
+        }
+        String reason = decision.reason().word();
+        if (decision.reason().warning() || lasting.isPresent()) {
+            announcer.warning(
+                    policy,
+                    reason,
+                    decision.message() + lasting.map(o -> ": " + o).orElse(""));
+        } else {
+            announcer.normal(policy, reason, decision.message());
+        }
+    }
+
+    void forget(EstateKey estate) {
+        told.remove(estate);
+        obstacles.forget(estate);
+    }
+}
