@@ -24,7 +24,7 @@ spec:
       postgresql:
         remove_data_directory_on_rewind_failure: true
         parameters: {restore_command: "false", max_connections: 50, max_slot_wal_keep_size: 1GB}
-        pg_hba: [host all all all scram-sha-256] # the lab's clients speak without TLS{{standby}}
+        pg_hba: [host all all all md5] # the lab's clients speak without TLS{{standby}}
 ---
 apiVersion: v1
 kind: Secret

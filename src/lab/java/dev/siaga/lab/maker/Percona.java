@@ -127,7 +127,11 @@ final class Percona implements Maker {
         OrdersTables.run(
                 primary,
                 "postgres",
-                List.of("CREATE ROLE app LOGIN PASSWORD 'app'", "CREATE DATABASE orders OWNER app"));
+                List.of(
+                        "SET password_encryption = md5", // as in the lab's own image: a login by SCRAM costs its
+                        // clients too much
+                        "CREATE ROLE app LOGIN PASSWORD 'app'",
+                        "CREATE DATABASE orders OWNER app"));
         OrdersTables.make(primary);
     }
 }
