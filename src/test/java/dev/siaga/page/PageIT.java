@@ -170,6 +170,8 @@ class PageIT {
         browser.await(SOON, "#link", "Live");
         browser.await(SOON, ESTATE + " .level", "Siaga 1");
         browser.await(SOON, ESTATE + " .holder", "none");
+        assertTrue(browser.text(ESTATE + " .level").startsWith("Siaga 1"), browser.text(ESTATE));
+        assertEquals("none", browser.text(ESTATE + " .holder"));
         browser.await(SOON, "#city-orders-orders-bandung", "Nothing is known of it yet");
         browser.await(SOON, "#service-orders-orders-jakarta-api", "api: none works");
 

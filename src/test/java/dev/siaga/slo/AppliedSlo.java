@@ -120,7 +120,7 @@ record AppliedSlo(KubernetesClient admin, String namespace, URI prometheus) {
         return status().conditions().stream()
                 .filter(condition -> condition.getType().equals(type))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> new AssertionError("no condition " + type));
     }
 
     ServiceSLOStatus status() {

@@ -72,13 +72,13 @@ class RecordingIT {
         slo.apply(
                 AppliedSlo.ratio(traffic.bad(), traffic.total()),
                 "recording: PrometheusRule\nrecordingLabels: {release: prometheus}\n");
-        awaitRecorded("Recorded False NoPrometheusOperator");
+        slo.awaitWords("Recorded False NoPrometheusOperator");
         slo.awaitConditions("Evaluated True", "Burning False");
         AppliedSlo.soon()
                 .untilAsserted(() -> assertEquals("sum(increase(" + traffic.total() + "[30s]))", queryOf30s()));
 
         Definitions.install(admin, DEFINITION);
-        awaitRecorded("Recorded True Written");
+        slo.awaitWords("Recorded True Written");
         assertBelongs(rule().get());
 
         String written = rule().get().getMetadata().getResourceVersion();
@@ -122,15 +122,11 @@ class RecordingIT {
         });
 
         slo.apply(AppliedSlo.ratio(traffic.bad(), traffic.total()), "recording: PrometheusRule\n");
-        awaitRecorded("Recorded False NameTaken");
+        slo.awaitWords("Recorded False NameTaken");
         slo.change("{\"spec\":{\"recording\":\"None\"}}");
         AppliedSlo.soon().untilAsserted(() -> assertFalse(told("Recorded")));
 
         assertEquals(1, groups());
-    }
-
-    private void awaitRecorded(String words) {
-        AppliedSlo.soon().ignoreExceptions().untilAsserted(() -> assertEquals(words, slo.words("Recorded")));
     }
 
     private boolean told(String type) {
