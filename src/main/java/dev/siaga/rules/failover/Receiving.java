@@ -64,14 +64,21 @@ final class Receiving {
                 : write(record, next, "commits will wait for another member, or for a city that is back");
     }
 
-    /** What a city that stands by changes, so that it is ready. */
+    /**
+     * What a city that stands by changes, so that it is ready. In a planned move it keeps the names that it has: another member of the old city is
+     * told as its leader only while the primary is stopped, and each change keeps Patroni busy for a second while no city writes.
+     */
     static Optional<FailoverDecision> standingBy(Snapshot s, Reachable q) {
+        boolean moving = q.epoch()
+                .flatMap(EpochRecord::handover)
+                .filter(EpochRecord.Handover::open)
+                .isPresent();
         return s.evidence()
                 .settings()
                 .map(Evidence.Settings::awaited)
                 .filter(awaited -> awaited.names().isEmpty() || !startsSoon(s))
                 .flatMap(awaited -> s.estate().commits().synchronous() && apart(s, q) && !awaited.byPatroni()
-                        ? named(s, q, Receipts.NONE, awaited)
+                        ? named(s, q, Receipts.NONE, awaited).filter(_ -> !moving || !awaited.ours())
                         : released(awaited));
     }
 

@@ -107,6 +107,28 @@ class ReceivingTest {
     }
 
     @Test
+    void a_city_that_stands_by_names_another_leader_but_not_in_a_planned_move() {
+        Evidence.Observed seen = (Evidence.Observed) Given.standbyOf(JAKARTA);
+        Evidence.Awaited before = ours("ANY 1 (\"jakarta-0\", \"surabaya-0\")");
+        Given given = Given.in(BANDUNG)
+                .evidence(new Evidence.Observed(
+                        seen.at(), seen.members(), SynchronousGiven.awaiting(seen, before), Duration.ZERO))
+                .beacon(Given.beacon(JAKARTA, Beacon.Role.PRIMARY, 1000)
+                        .receiving(Optional.of("jakarta-1"), Optional.empty()))
+                .beacon(Given.beacon(SURABAYA, Beacon.Role.STANDBY, 1000)
+                        .receiving(Optional.of("surabaya-0"), Optional.empty()));
+
+        assertEquals(
+                Optional.of("ANY 1 (\"jakarta-1\", \"surabaya-0\")"),
+                assertInstanceOf(AwaitReceipts.class, decision(given, counted(0)))
+                        .names());
+        assertEquals(
+                Reason.FOLLOWING,
+                decision(given.handover(BANDUNG, Duration.ofSeconds(1)), counted(0))
+                        .reason());
+    }
+
+    @Test
     void names_that_somebody_else_has_set_stay() {
         var theirs = new Evidence.Awaited(Optional.of("reporting"), false, false);
 
