@@ -578,6 +578,10 @@ spec:
                     from:
                       description: "The city that held primacy before."
                       type: "string"
+                    incident:
+                      description: "The Incident that this city declared for the failover.\
+                        \ If you delete that Incident, it is not declared again."
+                      type: "string"
                     lostBytes:
                       description: "Bytes of log that only the old primary had. Absent\
                         \ as long as that isn't certain: after a failover until the\

@@ -63,7 +63,11 @@ class DecisionReports {
             Optional<String> obstacle) {
         metrics.update(estate, seen);
         failovers.declare(
-                estate, move -> traceOf(estate, move), seen.estate().timing().recoveryTime(), seen.now());
+                estate,
+                move -> MoveHistory.incidentOf(Optional.ofNullable(policy.getStatus()), move),
+                move -> traces.idOf(estate.key(), move),
+                seen.estate().timing().recoveryTime(),
+                seen.now());
         traces.follow(estate, seen, decision, failovers);
         incidents.judge(estate.key(), seen, decision);
         situations.judge(estate, seen);
@@ -98,9 +102,8 @@ class DecisionReports {
         traces.led(estate, to);
     }
 
-    /** Where a move is to be found among traces; empty where nobody collects them. */
-    Optional<String> traceOf(EstateRuntime estate, Move move) {
-        return traces.idOf(estate.key(), move);
+    MoveHistory.Links linksOf(EstateRuntime estate, Move move) {
+        return new MoveHistory.Links(traces.idOf(estate.key(), move), failovers.nameOf(estate.key(), move));
     }
 
     void cannotRetire(FailoverPolicy policy) {

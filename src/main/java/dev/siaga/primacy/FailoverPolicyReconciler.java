@@ -169,7 +169,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 last.decision(),
                 last.obstacle(),
                 reader.leftOut(estate.key()).orElseGet(members::finding),
-                move -> reports.traceOf(estate, move));
+                move -> reports.linksOf(estate, move));
     }
 
     /** Empty while a look is awaited: not all members were asked before something is to be done, or none since Patroni was told to promote. */

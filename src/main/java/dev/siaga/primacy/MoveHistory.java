@@ -14,20 +14,33 @@ import java.util.function.Function;
 final class MoveHistory {
     private static final int KEPT = 10;
 
+    /** Where more is told of a move. */
+    record Links(Optional<String> trace, Optional<String> incident) {}
+
     private MoveHistory() {}
 
     /** What the quorum says; while it says nothing, what was known before. */
     static List<FailoverPolicyStatus.Move> of(
-            Optional<FailoverPolicyStatus> before, List<Move> moves, Function<Move, Optional<String>> traceOf) {
+            Optional<FailoverPolicyStatus> before, List<Move> moves, Function<Move, Links> linksOf) {
         return moves.isEmpty()
                 ? before.map(FailoverPolicyStatus::history).orElse(null)
                 : moves.stream()
                         .limit(KEPT)
-                        .map(move -> move(move, traceOf.apply(move)))
+                        .map(move -> move(move, linksOf.apply(move), incidentOf(before, move)))
                         .toList();
     }
 
-    private static FailoverPolicyStatus.Move move(Move m, Optional<String> trace) {
+    /** The incident that was declared for a move, by this replica or an earlier one. A quorum that was set back may give an epoch twice. */
+    static Optional<String> incidentOf(Optional<FailoverPolicyStatus> status, Move move) {
+        return status.map(FailoverPolicyStatus::history).stream()
+                .flatMap(List::stream)
+                .filter(told -> Long.valueOf(move.epoch()).equals(told.epoch())
+                        && move.startedAt().toString().equals(told.startedAt()))
+                .findFirst()
+                .map(FailoverPolicyStatus.Move::incident);
+    }
+
+    private static FailoverPolicyStatus.Move move(Move m, Links links, Optional<String> incidentBefore) {
         Loss loss = m.loss();
         Optional<Loss.Unknown> unknown = loss instanceof Loss.Unknown bounds ? Optional.of(bounds) : Optional.empty();
         boolean diverged = m.divergedBytes().orElse(0) > 0 && m.divergedUntil().isPresent();
@@ -48,7 +61,8 @@ final class MoveHistory {
                 nullable(m.divergedBytes()),
                 m.lastCommit().filter(_ -> diverged).map(Instant::toString).orElse(null),
                 m.divergedUntil().filter(_ -> diverged).map(Instant::toString).orElse(null),
-                trace.orElse(null));
+                links.trace().orElse(null),
+                links.incident().or(() -> incidentBefore).orElse(null));
     }
 
     private static Long nullable(OptionalLong value) {

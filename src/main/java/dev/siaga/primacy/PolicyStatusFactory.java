@@ -69,7 +69,7 @@ final class PolicyStatusFactory {
             FailoverDecision decision,
             Optional<String> obstacle,
             MembersFinding members,
-            Function<Move, Optional<String>> traceOf) {
+            Function<Move, MoveHistory.Links> linksOf) {
         Optional<FailoverPolicyStatus> before = Optional.ofNullable(policy.getStatus());
         Readiness readiness = estate.readiness().told(s);
         List<LevelEntry> levels = levels(before, readiness, s);
@@ -94,7 +94,7 @@ final class PolicyStatusFactory {
                 levels,
                 DecisionStatus.of(before.map(FailoverPolicyStatus::lastDecision), decision, obstacle, s.now()),
                 switchoverId(before, s),
-                MoveHistory.of(before, estate.reading().moves(), traceOf),
+                MoveHistory.of(before, estate.reading().moves(), linksOf),
                 LossForecasts.of(
                         before.map(FailoverPolicyStatus::ifLost).orElse(List.of()),
                         s,

@@ -8,12 +8,15 @@ import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentSpec;
 import dev.siaga.api.v1alpha1.IncidentStatus;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.SampleEstate;
 import dev.siaga.app.WholeOperator;
+import dev.siaga.incident.cause.FailoverIncidents;
+import dev.siaga.incident.desk.CauseReporter;
 import dev.siaga.lab.Patience;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
@@ -22,6 +25,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +40,12 @@ class FailoverIncidentIT {
 
     @Inject
     EtcdClient etcd;
+
+    @Inject
+    FailoverIncidents failovers;
+
+    @Inject
+    CauseReporter reporter;
 
     private final KubernetesClient admin = OperatorCity.running().admin();
     private SampleEstate sample;
@@ -76,6 +86,36 @@ class FailoverIncidentIT {
                         .map(incident -> incident.getSpec().cause())
                         .sorted()
                         .toList());
+    }
+
+    @Test
+    void a_failovers_incident_that_was_deleted_is_not_declared_again_by_the_next_operator() {
+        put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
+        put(sample.key().moveKey(2), move(2, "bandung", "HolderLost"));
+        await().atMost(SOON).until(() -> incidents().size() == 1);
+        Incident deleted = incidents().getFirst();
+        String name = deleted.getMetadata().getName();
+        await().ignoreExceptions().atMost(SOON).until(() -> recorded().equals(List.of(name)));
+        admin.resource(deleted).delete();
+        await().atMost(SOON).until(() -> incidents().isEmpty());
+
+        // All that a new operator would lack.
+        reporter.forget(sample.namespace(), deleted.getSpec().cause());
+        failovers.forget(sample.key());
+        put(sample.key().moveKey(4), move(4, "surabaya", "HolderLost"));
+
+        await().ignoreExceptions().atMost(SOON).until(() -> recorded().size() == 2);
+        assertEquals(name, recorded().getLast());
+        assertEquals(
+                List.of("failover/orders/4"),
+                told("failover/").stream().map(IncidentSpec::cause).toList());
+    }
+
+    private List<String> recorded() {
+        return sample.policies().list().getItems().getFirst().getStatus().history().stream()
+                .map(FailoverPolicyStatus.Move::incident)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Test

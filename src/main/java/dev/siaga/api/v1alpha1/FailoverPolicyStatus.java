@@ -209,5 +209,9 @@ public record FailoverPolicyStatus(
             String divergedUntil,
 
             @JsonPropertyDescription("The move's OpenTelemetry trace, where this city's operator sends traces.")
-            String traceID) {}
+            String traceID,
+
+            @JsonPropertyDescription(
+                    "The Incident that this city declared for the failover. If you delete that Incident, it is not declared again.")
+            String incident) {}
 }

@@ -25,7 +25,7 @@ import java.util.function.Function;
  */
 @Singleton
 public class FailoverIncidents {
-    /** A restarted operator reads old moves again; their incidents may have been closed and removed long ago. */
+    /** A policy that was applied anew has no status, and so no record of incidents that were closed and removed long ago. */
     private static final Duration NEWS = Duration.ofHours(1);
 
     private final CauseReporter reporter;
@@ -35,18 +35,26 @@ public class FailoverIncidents {
         this.reporter = reporter;
     }
 
+    /** @param recorded the incident that a move has had already: somebody may have deleted it since */
     public void declare(
-            EstateRuntime estate, Function<Move, Optional<String>> traceOf, Duration recoveryTime, Instant now) {
+            EstateRuntime estate,
+            Function<Move, Optional<String>> recorded,
+            Function<Move, Optional<String>> traceOf,
+            Duration recoveryTime,
+            Instant now) {
         List<Move> moves = estate.reading().moves();
         if (moves.equals(known.put(estate.key(), moves))) {
             return;
         }
         String namespace = estate.key().namespace();
         for (Move move : moves) {
-            cause(estate.key(), estate.self(), move, traceOf.apply(move), recoveryTime, now)
-                    .ifPresent(cause -> reporter.declare(namespace, cause));
-            observation(estate.self(), move)
-                    .ifPresent(text -> reporter.observe(namespace, causeKey(estate.key(), move), text, now));
+            String key = causeKey(estate.key(), move);
+            recorded.apply(move)
+                    .ifPresentOrElse(
+                            name -> reporter.recall(namespace, key, name),
+                            () -> cause(estate.key(), estate.self(), move, traceOf.apply(move), recoveryTime, now)
+                                    .ifPresent(cause -> reporter.declare(namespace, cause)));
+            observation(estate.self(), move).ifPresent(text -> reporter.observe(namespace, key, text, now));
         }
     }
 

@@ -50,6 +50,11 @@ public class CauseReporter {
         });
     }
 
+    /** The cause has led to this incident before, and the desk needn't be told. */
+    public void recall(String namespace, String cause, String incident) {
+        names.putIfAbsent(new Matter(namespace, cause), incident);
+    }
+
     /** The incident that a cause has led to, as soon as the desk has taken it. */
     public Optional<String> incidentOf(String namespace, String cause) {
         return Optional.ofNullable(names.get(new Matter(namespace, cause)));

@@ -208,7 +208,22 @@ class TestimonyTest {
 
     private static Move move(long epoch, String from, String to, Long diverged) {
         return new Move(
-                epoch, from, to, "HolderGone", null, null, 18.0, 0L, null, null, null, diverged, null, null, null);
+                epoch,
+                from,
+                to,
+                "HolderGone",
+                null,
+                null,
+                18.0,
+                0L,
+                null,
+                null,
+                null,
+                diverged,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static Instant at(long millis) {
