@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
@@ -52,12 +53,12 @@ class OperatorIT {
 
     private final KubernetesClient admin = OperatorCity.running().admin();
     private SampleEstate sample;
-    private SampleQuorum quorum;
+    private QuorumKeys quorum;
 
     @BeforeEach
     void newNamespace() {
         sample = SampleEstate.inNewNamespace(admin);
-        quorum = new SampleQuorum(etcd, sample);
+        quorum = SampleEstate.quorum(etcd);
     }
 
     @AfterEach
@@ -132,7 +133,7 @@ class OperatorIT {
     @Test
     void aDecisionIsToldOnce() {
         sample.apply("orders", "jakarta", "bandung", "surabaya");
-        quorum.holder(1, "bandung");
+        sample.holder(quorum, 1, "bandung");
 
         Event told = await().atMost(SOON)
                 .until(() -> sample.event("LocalCityUnobserved"), Optional::isPresent)
@@ -142,7 +143,7 @@ class OperatorIT {
         assertEquals("Warning", told.getType());
         assertEquals(policy.getMetadata().getUid(), told.getInvolvedObject().getUid());
         assertEquals("no Patroni member of this city answers", told.getMessage());
-        quorum.holder(2, "surabaya");
+        sample.holder(quorum, 2, "surabaya");
         await().ignoreException(NullPointerException.class)
                 .atMost(SOON)
                 .until(() -> sample.policy("orders").get().getStatus().epoch() == 2);
@@ -157,12 +158,12 @@ class OperatorIT {
     @Test
     void servicesFollowThePrimaryAndStayWhenNobodyWrites() {
         sample.apply("orders", "jakarta", "bandung", "surabaya");
-        quorum.holder(1, "bandung");
+        sample.holder(quorum, 1, "bandung");
         quorum.put(sample.key().beaconKey("bandung"), sample.beacon("bandung", "PRIMARY"));
         awaitWriter("10.20.254.10:5432");
         assertOutlivesItsPolicy();
 
-        quorum.holder(2, "surabaya");
+        sample.holder(quorum, 2, "surabaya");
         quorum.put(sample.key().beaconKey("surabaya"), sample.beacon("surabaya", "PRIMARY"));
         awaitWriter("10.30.254.10:5432");
 
@@ -180,7 +181,7 @@ class OperatorIT {
     @Test
     void aSliceThatIsAsItShouldBeIsNotWrittenAgain() {
         sample.apply("orders", "jakarta", "bandung", "surabaya");
-        quorum.holder(1, "bandung");
+        sample.holder(quorum, 1, "bandung");
         quorum.put(sample.key().beaconKey("bandung"), sample.beacon("bandung", "PRIMARY"));
         awaitWriter("10.20.254.10:5432");
         admin.resource(sample.slice("orders-rw")).edit(slice -> {
@@ -193,7 +194,7 @@ class OperatorIT {
         assertEquals("10.20.254.10:6432", sample.target("orders-rw"));
 
         quorum.put(sample.key().beaconKey("surabaya"), sample.beacon("surabaya", "PRIMARY"));
-        quorum.holder(2, "surabaya");
+        sample.holder(quorum, 2, "surabaya");
         awaitWriter("10.30.254.10:5432");
         assertEquals(
                 "by-hand", sample.slice("orders-rw").getMetadata().getLabels().get("edited"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
@@ -154,9 +155,19 @@ public record SampleEstate(KubernetesClient admin, String namespace) {
 
     /** A city's word at the quorum that it holds the epoch and writes. */
     void primary(EtcdClient etcd, long epoch, String city) {
-        var quorum = new SampleQuorum(etcd, this);
+        QuorumKeys quorum = quorum(etcd);
         quorum.put(key().beaconKey(city), beacon(city, "PRIMARY"));
-        quorum.holder(epoch, city);
+        holder(quorum, epoch, city);
+    }
+
+    /** That city holds that epoch. */
+    public void holder(QuorumKeys quorum, long epoch, String city) {
+        quorum.put(key().epochKey(), epoch(epoch, city));
+        quorum.put(key().holderKey(), "{\"city\":\"%s\",\"epoch\":%d}".formatted(city, epoch));
+    }
+
+    static QuorumKeys quorum(EtcdClient etcd) {
+        return new QuorumKeys(etcd, Duration.ofSeconds(90));
     }
 
     /** As a city's operator writes it to the quorum. */

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.adapter.prometheus.MetricsPage;
 import dev.siaga.adapter.prometheus.RealPrometheus;
 import dev.siaga.api.v1alpha1.CityCluster;
@@ -42,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @TestProfile(Watching.class)
 class CityCostIT {
+    private static final Duration SOON = Duration.ofSeconds(60);
     private final MetricsPage page = new MetricsPage();
     private final KubernetesClient admin = OperatorCity.running().admin();
 
@@ -112,10 +111,10 @@ class CityCostIT {
                 {"spec": {"costs": {"currency": "IDR", "nodes": [{"perHour": 1000}]}}}
                 """);
         String told = sample.beacon("bandung", "STANDBY");
-        put(
-                sample.key().beaconKey("bandung"),
-                told.substring(0, told.length() - 1)
-                        + ",\"watch\":{\"costs\":{\"currency\":\"IDR\",\"all\":72000.0,\"database\":24000.0}}}");
+        quorum().put(
+                        sample.key().beaconKey("bandung"),
+                        told.substring(0, told.length() - 1)
+                                + ",\"watch\":{\"costs\":{\"currency\":\"IDR\",\"all\":72000.0,\"database\":24000.0}}}");
 
         soon().untilAsserted(() -> {
             Costs costs = city("bandung").get().getStatus().costs();
@@ -188,17 +187,14 @@ class CityCostIT {
     }
 
     private String beacon(String city) {
-        return etcd.get(sample.key().beaconKey(city), Duration.ofSeconds(5)).toString();
-    }
-
-    private void put(String key, String value) {
-        Txn put = Txn.always(new Operation.Put(key, value, 0));
-        soon().until(() -> etcd.txn(put, Duration.ofSeconds(5)) instanceof QuorumAnswer.Answered);
+        return quorum().read(sample.key().beaconKey(city)).orElse("");
     }
 
     private static ConditionFactory soon() {
-        return await().ignoreException(NullPointerException.class)
-                .atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(200));
+        return await().ignoreException(NullPointerException.class).atMost(SOON).pollInterval(Duration.ofMillis(200));
+    }
+
+    private QuorumKeys quorum() {
+        return new QuorumKeys(etcd, SOON);
     }
 }

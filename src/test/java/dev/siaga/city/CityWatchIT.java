@@ -5,10 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.KeyValue;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.adapter.notify.Receiver;
 import dev.siaga.adapter.prometheus.MetricsPage;
 import dev.siaga.adapter.prometheus.RealPrometheus;
@@ -54,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @TestProfile(Watching.class)
 class CityWatchIT {
-    private static final Duration WITHIN = Duration.ofSeconds(5);
+    private static final Duration SOON = Duration.ofSeconds(90);
     private static final MetricsPage PAGE = new MetricsPage();
 
     @TempDir
@@ -90,8 +87,7 @@ class CityWatchIT {
         PAGE.set("wal_success", now().getEpochSecond());
         sample = SampleEstate.inNewNamespace(admin);
         sample.apply("orders", "jakarta", "bandung", "surabaya");
-        put(sample.key().epochKey(), sample.epoch(1, "bandung"));
-        put(sample.key().holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+        sample.holder(quorum(), 1, "bandung");
         others(2000, 2000);
         sample.awaitValid("orders");
     }
@@ -233,8 +229,8 @@ class CityWatchIT {
     void aReportingDatabaseThatIsDownEverywhereIsOneIncidentOfAll() {
         edit(null, new CityReporting(null, new CityReporting.Server(Network.OBSERVER_IP, 5432)), null);
         String down = ",\"watch\":{\"reporting\":{\"reason\":\"NotAvailable\",\"message\":\"down\"}}";
-        put(sample.key().beaconKey("bandung"), with(sample.beacon("bandung", "PRIMARY"), down));
-        put(sample.key().beaconKey("surabaya"), with(sample.beacon("surabaya", "STANDBY"), down));
+        quorum().put(sample.key().beaconKey("bandung"), with(sample.beacon("bandung", "PRIMARY"), down));
+        quorum().put(sample.key().beaconKey("surabaya"), with(sample.beacon("surabaya", "STANDBY"), down));
 
         Incident incident = awaitIncident("The reporting database of orders is down everywhere");
 
@@ -269,7 +265,7 @@ class CityWatchIT {
             soon().until(() -> "Siaga 2".equals(policy().level()));
 
             // Nobody holds primacy, and of the cities that live Jakarta is the first: it speaks.
-            delete(sample.key().holderKey());
+            quorum().delete(sample.key().holderKey());
 
             soon().until(() -> "Siaga 1".equals(policy().level()));
             assertEquals("Siaga 1", policy().levelHistory().getFirst().level());
@@ -279,7 +275,7 @@ class CityWatchIT {
             soon().until(() -> levels(record).size() == 1);
             assertTrue(levels(record).getFirst().contains("\"siagaLevel\":\"Siaga 1\""), levels(record)::toString);
 
-            put(sample.key().holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+            quorum().put(sample.key().holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
             soon().until(() -> event("LevelBetter", "From Siaga 1 to Siaga 2, as jakarta sees it"));
             // The Event is written before the status.
             soon().until(() -> "Siaga 2".equals(policy().level()));
@@ -367,8 +363,8 @@ class CityWatchIT {
 
     /** What the other cities have to spare. */
     private void others(int bandung, int surabaya) {
-        put(sample.key().beaconKey("bandung"), with(sample.beacon("bandung", "PRIMARY"), spare(bandung)));
-        put(sample.key().beaconKey("surabaya"), with(sample.beacon("surabaya", "STANDBY"), spare(surabaya)));
+        quorum().put(sample.key().beaconKey("bandung"), with(sample.beacon("bandung", "PRIMARY"), spare(bandung)));
+        quorum().put(sample.key().beaconKey("surabaya"), with(sample.beacon("surabaya", "STANDBY"), spare(surabaya)));
     }
 
     private static String spare(int spare) {
@@ -428,29 +424,18 @@ class CityWatchIT {
     }
 
     private String beacon() {
-        return etcd.get(sample.key().beaconKey("jakarta"), WITHIN)
-                        instanceof QuorumAnswer.Answered<Optional<KeyValue>> found
-                ? found.value().map(KeyValue::value).orElse("")
-                : "";
-    }
-
-    private void put(String key, String value) {
-        write(new Operation.Put(key, value, 0));
-    }
-
-    private void delete(String key) {
-        write(new Operation.Delete(key));
-    }
-
-    private void write(Operation operation) {
-        soon().until(() -> etcd.txn(Txn.always(operation), WITHIN) instanceof QuorumAnswer.Answered);
+        return quorum().read(sample.key().beaconKey("jakarta")).orElse("");
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(90)).ignoreException(NullPointerException.class);
+        return await().atMost(SOON).ignoreException(NullPointerException.class);
     }
 
     private static Instant now() {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private QuorumKeys quorum() {
+        return new QuorumKeys(etcd, SOON);
     }
 }

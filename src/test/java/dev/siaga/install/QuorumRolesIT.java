@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Test;
 @TestProfile(ClientsOnly.class)
 @QuarkusTestResource(value = ShippedQuorum.class, restrictToAnnotatedClass = true)
 class QuorumRolesIT {
+    private static final Duration SOON = Duration.ofSeconds(90);
     private static final Duration WITHIN = Duration.ofSeconds(5);
     /** Nobody renews a session here, so it must outlast each test on the slowest machine. */
     private static final Duration SESSION = Duration.ofHours(1);
@@ -85,7 +86,8 @@ class QuorumRolesIT {
         for (City city : City.ALL) {
             sessions.put(
                     city,
-                    settled(() -> operators.get(city).grant(SESSION, WITHIN)).lease());
+                    settled(SOON, () -> operators.get(city).grant(SESSION, WITHIN))
+                            .lease());
             writesInTheEnd(city, beacon(city, city));
         }
     }
@@ -135,7 +137,7 @@ class QuorumRolesIT {
         }
         assertInstanceOf(Unavailable.class, jakarta.range("/siaga/", WITHIN), "too long for one answer");
 
-        await().atMost(Duration.ofSeconds(90)).until(() -> {
+        await().atMost(SOON).until(() -> {
             estate.sight()
                     .wrote(
                             jakarta.txn(Txn.always(beacon(City.JAKARTA, City.JAKARTA)), WITHIN),
@@ -153,7 +155,7 @@ class QuorumRolesIT {
     }
 
     private void writesInTheEnd(City city, Operation operation) {
-        await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(90)).until(() -> wrote(city, operation));
+        await().pollDelay(Duration.ZERO).atMost(SOON).until(() -> wrote(city, operation));
     }
 
     @Test

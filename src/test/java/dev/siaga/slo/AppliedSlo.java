@@ -27,7 +27,7 @@ import org.awaitility.core.ConditionFactory;
 
 /** A ServiceSLO named api in a namespace of its own, evaluated every second, and what the operator says of it. */
 record AppliedSlo(KubernetesClient admin, String namespace, URI prometheus) {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    static final Duration SOON = Duration.ofSeconds(60);
 
     static AppliedSlo inNewNamespace(KubernetesClient admin, URI prometheus) {
         var fresh = new NamespaceBuilder()

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.adapter.prometheus.IndicatorReader;
 import dev.siaga.adapter.prometheus.MetricsPage;
 import dev.siaga.adapter.prometheus.RealPrometheus;
@@ -48,7 +46,6 @@ import org.junit.jupiter.api.io.TempDir;
 class GlobalSLOIT {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final Duration SHORT = Duration.ofSeconds(5);
-    private static final Duration WITHIN = Duration.ofSeconds(5);
     private static final String[] ESTATE = {"orders", "jakarta", "bandung", "surabaya"};
 
     @Inject
@@ -110,9 +107,8 @@ class GlobalSLOIT {
         AppliedSlo.soon()
                 .untilAsserted(() -> assertTrue(
                         message().endsWith("summed over jakarta, bandung; surabaya has told nothing yet"), message()));
-        put(estate.key().beaconKey("bandung"), estate.beacon("bandung", "PRIMARY"));
-        put(estate.key().epochKey(), estate.epoch(1, "bandung"));
-        put(estate.key().holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+        quorum().put(estate.key().beaconKey("bandung"), estate.beacon("bandung", "PRIMARY"));
+        estate.holder(quorum(), 1, "bandung");
 
         other.traffic().failing(1);
         slo.awaitConditions("Evaluated True", "Burning True", "ReleaseAllowed False");
@@ -124,8 +120,8 @@ class GlobalSLOIT {
         });
         assertEquals(List.of(), burns());
 
-        delete(estate.key().holderKey());
-        delete(estate.key().beaconKey("bandung"));
+        quorum().delete(estate.key().holderKey());
+        quorum().delete(estate.key().beaconKey("bandung"));
         AppliedSlo.soon().untilAsserted(() -> assertEquals(List.of("slo/api SEV2 [bandung] null"), incidents()));
 
         other.traffic().failing(0);
@@ -273,15 +269,7 @@ class GlobalSLOIT {
         }
     }
 
-    private void put(String key, String value) {
-        write(new Operation.Put(key, value, 0));
-    }
-
-    private void delete(String key) {
-        write(new Operation.Delete(key));
-    }
-
-    private void write(Operation operation) {
-        AppliedSlo.soon().until(() -> etcd.txn(Txn.always(operation), WITHIN) instanceof QuorumAnswer.Answered);
+    private QuorumKeys quorum() {
+        return new QuorumKeys(etcd, AppliedSlo.SOON);
     }
 }

@@ -8,9 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.Definitions;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.app.OperatorCity;
@@ -58,7 +56,6 @@ import org.junit.jupiter.api.Test;
 class PublicNamesIT {
     private static final Path DEFINITION = Path.of("src/test/resources/dns/dnsendpoint-crd.yaml");
     private static final Strain STRAIN = Strain.ofMachine();
-    private static final Duration WITHIN = Duration.ofSeconds(5);
     /** An adoption, or the half minute after which what somebody edited is put right. */
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -153,8 +150,8 @@ class PublicNamesIT {
                     """);
             return true;
         });
-        put(key.epochKey(), epoch("bandung"));
-        put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+        quorum().put(key.epochKey(), epoch("bandung"));
+        quorum().put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
         beacon("bandung", "PRIMARY");
         beacon("surabaya", "STANDBY");
         apply(ESTATE);
@@ -172,8 +169,8 @@ class PublicNamesIT {
     @Test
     void aCityThatCannotWorkWithItsPolicyTakesTheEstatesNamesBack() throws IOException {
         Definitions.install(admin, DEFINITION);
-        put(key.epochKey(), epoch("bandung"));
-        put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+        quorum().put(key.epochKey(), epoch("bandung"));
+        quorum().put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
         beacon("bandung", "PRIMARY");
         beacon("surabaya", "STANDBY");
         String surabaya = ESTATE.split("---\n")[2];
@@ -257,7 +254,7 @@ class PublicNamesIT {
     }
 
     private void beacon(String city, String role) {
-        put(key.beaconKey(city), """
+        quorum().put(key.beaconKey(city), """
                 {"city":"%s","role":"%s","members":2,"healthy":2,"systemIdentifier":"%s","timeline":1,"position":9000000000000000,\
                 "permitEpoch":0,"fenceGraceMillis":32000,"fencedEpoch":0,"highestEpoch":0}""".formatted(city, role, SimulatedPatroni.SYSTEM));
     }
@@ -266,13 +263,6 @@ class PublicNamesIT {
         return """
                 {"epoch":1,"city":"%s","systemIdentifier":"%s","timeline":1,"position":100,"floor":100,\
                 "fenceGraceMillis":32000,"permitMillis":13000,"since":"2026-11-20T10:00:00Z","retired":false}""".formatted(city, SimulatedPatroni.SYSTEM);
-    }
-
-    private void put(String path, String value) {
-        // A quorum that was stalled a moment ago may not take the first.
-        await().atMost(SOON)
-                .until(() -> etcd.txn(Txn.always(new Operation.Put(path, value, 0)), WITHIN)
-                        instanceof QuorumAnswer.Answered);
     }
 
     private void awaitNames(String words) {
@@ -387,4 +377,8 @@ class PublicNamesIT {
                   - {host: api.example.org, to: Service, service: api}
                   - {host: api.jakarta.example.org, to: Service, service: api, city: jakarta}
             """;
+
+    private QuorumKeys quorum() {
+        return new QuorumKeys(etcd, SOON);
+    }
 }

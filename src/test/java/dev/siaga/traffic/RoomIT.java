@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.app.OperatorCity;
@@ -62,10 +60,10 @@ class RoomIT {
                 .endMetadata()
                 .build();
         key = new EstateKey(admin.resource(namespace).create().getMetadata().getName(), "orders");
-        put(key.epochKey(), """
+        quorum().put(key.epochKey(), """
                 {"epoch":1,"city":"bandung","systemIdentifier":"7","timeline":1,"position":100,"floor":100,\
                 "fenceGraceMillis":32000,"leaseMillis":13000,"since":"2026-11-20T10:00:00Z","retired":false}""");
-        put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+        quorum().put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
         bandung("MAIN");
         apply(manifests("instance"));
         admin.pods().inNamespace(key.namespace()).withName("api-0").editStatus(pod -> {
@@ -153,16 +151,10 @@ class RoomIT {
     }
 
     private void bandung(String serving) {
-        put(key.beaconKey("bandung"), """
+        quorum().put(key.beaconKey("bandung"), """
                 {"city":"bandung","role":"PRIMARY","members":2,"healthy":2,"systemIdentifier":"7","timeline":1,"position":9000,\
                 "permitEpoch":1,"fenceGraceMillis":32000,"fencedEpoch":0,"highestEpoch":1,\
                 "traffic":{"services":{"api":"%s"},"requestsPerSecond":%s}}""".formatted(serving, serving.equals("MAIN") ? "1200.0" : "0.0"));
-    }
-
-    private void put(String path, String value) {
-        await().atMost(SOON)
-                .until(() -> etcd.txn(Txn.always(new Operation.Put(path, value, 0)), Duration.ofSeconds(5))
-                        instanceof QuorumAnswer.Answered);
     }
 
     private void apply(String documents) {
@@ -249,5 +241,9 @@ class RoomIT {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private QuorumKeys quorum() {
+        return new QuorumKeys(etcd, SOON);
     }
 }

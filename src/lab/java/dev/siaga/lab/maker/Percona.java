@@ -124,12 +124,12 @@ final class Percona implements Maker {
 
     @Override
     public void furnish(String primary) {
+        // md5, as in the lab's own image: a login by SCRAM costs its clients too much.
         OrdersTables.run(
                 primary,
                 "postgres",
                 List.of(
-                        "SET password_encryption = md5", // as in the lab's own image: a login by SCRAM costs its
-                        // clients too much
+                        "SET password_encryption = md5",
                         "CREATE ROLE app LOGIN PASSWORD 'app'",
                         "CREATE DATABASE orders OWNER app"));
         OrdersTables.make(primary);

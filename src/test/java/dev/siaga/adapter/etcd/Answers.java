@@ -1,15 +1,14 @@
 package dev.siaga.adapter.etcd;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
-import dev.siaga.lab.Patience;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
+import java.util.concurrent.Callable;
 
 /** What a quorum said. No answer is a failure, and never passes as "there is none". */
 public final class Answers {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private Answers() {}
 
@@ -21,16 +20,10 @@ public final class Answers {
     }
 
     /** For a question that may be asked twice: for a moment the quorum may have no leader. */
-    public static <T> T settled(Supplier<QuorumAnswer<T>> question) {
-        var last = new AtomicReference<QuorumAnswer<T>>();
-        Patience.until(
-                "the quorum's answer",
-                PATIENCE,
-                () -> {
-                    last.set(question.get());
-                    return last.get() instanceof Answered;
-                },
-                () -> ": " + last.get());
-        return answered(last.get());
+    public static <T> T settled(Duration atMost, Callable<QuorumAnswer<T>> question) {
+        return answered(await("the quorum's answer")
+                .pollDelay(Duration.ZERO)
+                .atMost(atMost)
+                .until(question, Answered.class::isInstance));
     }
 }

@@ -66,29 +66,29 @@ class EtcdClientIT {
     @Test
     void aKeyEndsWithItsLease() {
         // Long enough for the quorum to choose a leader before the key is there.
-        Grant grant = settled(() -> client.grant(Duration.ofSeconds(6), WITHIN));
+        Grant grant = settled(PATIENCE, () -> client.grant(Duration.ofSeconds(6), WITHIN));
         put(key, "jakarta", grant.lease());
         assertEquals(
                 grant.lease(),
-                settled(() -> client.get(key, WITHIN)).orElseThrow().lease());
+                settled(PATIENCE, () -> client.get(key, WITHIN)).orElseThrow().lease());
 
         await().atMost(PATIENCE)
-                .until(() -> settled(() -> client.get(key, WITHIN)).isEmpty());
+                .until(() -> settled(PATIENCE, () -> client.get(key, WITHIN)).isEmpty());
 
-        assertEquals(new LeaseState.Gone(), settled(() -> client.keepAlive(grant.lease(), WITHIN)));
-        assertEquals(new LeaseState.Gone(), settled(() -> client.revoke(grant.lease(), WITHIN)));
+        assertEquals(new LeaseState.Gone(), settled(PATIENCE, () -> client.keepAlive(grant.lease(), WITHIN)));
+        assertEquals(new LeaseState.Gone(), settled(PATIENCE, () -> client.revoke(grant.lease(), WITHIN)));
     }
 
     @Test
     void aSecondClientAdoptsALeaseByItsId() {
-        Grant grant = settled(() -> client.grant(Duration.ofSeconds(30), WITHIN));
+        Grant grant = settled(PATIENCE, () -> client.grant(Duration.ofSeconds(30), WITHIN));
         EtcdClient adopter = clientOf(1, 2, 0);
 
-        LeaseState state = settled(() -> adopter.keepAlive(grant.lease(), WITHIN));
+        LeaseState state = settled(PATIENCE, () -> adopter.keepAlive(grant.lease(), WITHIN));
 
         assertEquals(new LeaseState.Alive(Duration.ofSeconds(30)), state);
-        assertEquals(new LeaseState.Gone(), settled(() -> adopter.revoke(grant.lease(), WITHIN)));
-        assertEquals(new LeaseState.Gone(), settled(() -> client.keepAlive(grant.lease(), WITHIN)));
+        assertEquals(new LeaseState.Gone(), settled(PATIENCE, () -> adopter.revoke(grant.lease(), WITHIN)));
+        assertEquals(new LeaseState.Gone(), settled(PATIENCE, () -> client.keepAlive(grant.lease(), WITHIN)));
     }
 
     @Test
@@ -99,7 +99,7 @@ class EtcdClientIT {
                 .toList();
         racers.forEach(this::awaitRange);
         for (int epoch = 1; epoch <= 5; epoch++) {
-            KeyValue before = settled(() -> client.get(key, WITHIN)).orElseThrow();
+            KeyValue before = settled(PATIENCE, () -> client.get(key, WITHIN)).orElseThrow();
 
             List<QuorumAnswer<TxnResult>> claims = claimAtOnce(racers, before, epoch);
 
@@ -110,7 +110,9 @@ class EtcdClientIT {
             assertTrue(winners == 1 || (winners == 0 && ambiguous > 0), "epoch " + epoch + ": " + claims);
             assertEquals(
                     epoch + "",
-                    settled(() -> client.get(key, WITHIN)).orElseThrow().value());
+                    settled(PATIENCE, () -> client.get(key, WITHIN))
+                            .orElseThrow()
+                            .value());
         }
     }
 
@@ -141,9 +143,9 @@ class EtcdClientIT {
 
     @Test
     void everyComparisonHoldsAndFailsAsItSays() {
-        Grant grant = settled(() -> client.grant(Duration.ofSeconds(30), WITHIN));
+        Grant grant = settled(PATIENCE, () -> client.grant(Duration.ofSeconds(30), WITHIN));
         put(key, "a", grant.lease());
-        KeyValue now = settled(() -> client.get(key, WITHIN)).orElseThrow();
+        KeyValue now = settled(PATIENCE, () -> client.get(key, WITHIN)).orElseThrow();
 
         assertTrue(holds(new Compare.CreatedAt(key, now.createRevision())));
         assertTrue(holds(new Compare.ModifiedAt(key, now.modRevision())));
@@ -222,7 +224,7 @@ class EtcdClientIT {
         var answer = assertInstanceOf(Unavailable.class, connected.txn(txn, WITHIN));
 
         assertTrue(answer.ambiguous(), answer.reason());
-        assertEquals(Optional.empty(), settled(() -> clientOf(1, 2).get(key, WITHIN)));
+        assertEquals(Optional.empty(), settled(PATIENCE, () -> clientOf(1, 2).get(key, WITHIN)));
     }
 
     @Test
@@ -286,12 +288,12 @@ class EtcdClientIT {
     }
 
     private boolean holds(Compare condition) {
-        return settled(() -> client.txn(Txn.when(condition), WITHIN)).succeeded();
+        return settled(PATIENCE, () -> client.txn(Txn.when(condition), WITHIN)).succeeded();
     }
 
     /** Asks again where the quorum had no leader for a moment: the same put twice is the same. */
     private void put(String key, String value, long lease) {
-        settled(() -> client.txn(Txn.always(new Operation.Put(key, value, lease)), WITHIN));
+        settled(PATIENCE, () -> client.txn(Txn.always(new Operation.Put(key, value, lease)), WITHIN));
     }
 
     private void awaitAnswerOf(int member) {
@@ -299,7 +301,7 @@ class EtcdClientIT {
     }
 
     private void awaitRange(EtcdClient asked) {
-        settled(() -> asked.range(key, WITHIN));
+        settled(PATIENCE, () -> asked.range(key, WITHIN));
     }
 
     private EtcdClient clientOf(int... members) {

@@ -141,7 +141,7 @@ class LoginTest {
         client.txn(PUT, WITHIN);
         keptWaiting = token::equals;
 
-        Answers.settled(() -> client.txn(PUT, BRIEFLY));
+        Answers.settled(Duration.ofSeconds(30), () -> client.txn(PUT, BRIEFLY));
 
         assertEquals(2, logins.get());
     }
@@ -154,7 +154,7 @@ class LoginTest {
         keepsUsers = false;
         password = "nobody's";
 
-        Answers.settled(() -> client.txn(PUT, BRIEFLY));
+        Answers.settled(Duration.ofSeconds(30), () -> client.txn(PUT, BRIEFLY));
 
         assertEquals(1, logins.get());
     }

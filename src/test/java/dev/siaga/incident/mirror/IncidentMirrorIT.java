@@ -10,8 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.adapter.notify.Receiver;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.app.OperatorCity;
@@ -58,7 +57,6 @@ import org.junit.jupiter.api.Test;
 @TestProfile(WholeOperator.class)
 class IncidentMirrorIT {
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration WITHIN = Duration.ofSeconds(5);
 
     @Inject
     EtcdClient etcd;
@@ -86,7 +84,7 @@ class IncidentMirrorIT {
     void newEstate() {
         sample = SampleEstate.inNewNamespace(admin);
         sample.apply("orders", "jakarta", "bandung", "surabaya");
-        put(sample.key().beaconKey("surabaya"), sample.beacon("surabaya", "STANDBY"));
+        quorum().put(sample.key().beaconKey("surabaya"), sample.beacon("surabaya", "STANDBY"));
         city = IncidentCity.in(admin, sample.namespace());
         city.route();
         await().atMost(SOON)
@@ -306,26 +304,21 @@ class IncidentMirrorIT {
 
     private Optional<Head> head(String uid) {
         return Optional.ofNullable(
-                        settled(() -> store.read(sample.key())).heads().get(uid))
+                        settled(SOON, () -> store.read(sample.key())).heads().get(uid))
                 .map(Held::value);
     }
 
     private Body body(String uid) {
-        return settled(() -> store.body(sample.key(), uid)).orElseThrow();
+        return settled(SOON, () -> store.body(sample.key(), uid)).orElseThrow();
     }
 
     private void write(Head head, Body body) {
         String root = "/siaga-shared/%s/%s/"
                 .formatted(sample.namespace(), sample.key().policy());
-        put(
-                root + "incidents/heads/" + head.uid(),
-                client.getKubernetesSerialization().asJson(head));
-        put(root + "incident-bodies/" + head.uid(), store.text(body));
-    }
-
-    private void put(String key, String value) {
-        Txn write = Txn.always(new Operation.Put(key, value, 0));
-        settled(() -> etcd.txn(write, WITHIN));
+        quorum().put(
+                        root + "incidents/heads/" + head.uid(),
+                        client.getKubernetesSerialization().asJson(head));
+        quorum().put(root + "incident-bodies/" + head.uid(), store.text(body));
     }
 
     private static List<String> sent(Receiver receiver, String uid) {
@@ -343,5 +336,9 @@ class IncidentMirrorIT {
 
     private static void soon(Patience.Attempt assertion) {
         Patience.untilDone("what the operator is to do", SOON, assertion, _ -> true);
+    }
+
+    private QuorumKeys quorum() {
+        return new QuorumKeys(etcd, SOON);
     }
 }

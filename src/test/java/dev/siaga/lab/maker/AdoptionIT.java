@@ -5,10 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.KeyValue;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
@@ -30,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,8 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @QuarkusTest
 @TestProfile(CityOfZalando.Profile.class)
 class AdoptionIT {
+    private static final Duration SOON = Duration.ofSeconds(120);
     private static final EstateKey ORDERS = new EstateKey("orders", "orders");
-    private static final Duration WITHIN = Duration.ofSeconds(5);
 
     @TempDir
     private static Path folder;
@@ -99,14 +95,11 @@ class AdoptionIT {
     private void standsBy(City city) {
         String beacon = beacon().replace("\"city\":\"jakarta\"", "\"city\":\"" + city + "\"")
                 .replace("PRIMARY", "STANDBY");
-        var put = new Operation.Put(ORDERS.beaconKey(city.name()), beacon, 0);
-        soon().until(() -> etcd.txn(Txn.always(put), WITHIN) instanceof QuorumAnswer.Answered);
+        quorum().put(ORDERS.beaconKey(city.name()), beacon);
     }
 
     private String beacon() {
-        return etcd.get(ORDERS.beaconKey("jakarta"), WITHIN) instanceof QuorumAnswer.Answered<Optional<KeyValue>> found
-                ? found.value().map(KeyValue::value).orElse("")
-                : "";
+        return quorum().read(ORDERS.beaconKey("jakarta")).orElse("");
     }
 
     private FailoverPolicy policy() {
@@ -160,6 +153,10 @@ class AdoptionIT {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(120)).ignoreException(NullPointerException.class);
+        return await().atMost(SOON).ignoreException(NullPointerException.class);
+    }
+
+    private QuorumKeys quorum() {
+        return new QuorumKeys(etcd, SOON);
     }
 }
