@@ -136,7 +136,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit</artifactId>
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>

@@ -6,6 +6,11 @@ import org.junit.platform.suite.api.Suite;
 /** kubectl siaga against real API servers, in one JVM. Each class has a server of its own. */
 @Suite(failIfNoTests = false)
 @SelectClasses(
-        names = {"dev.siaga.cli.DoctorIT", "dev.siaga.cli.CliIT", "dev.siaga.cli.FenceIT", "dev.siaga.install.PluginIT"
+        names = {
+            "dev.siaga.cli.DoctorIT",
+            "dev.siaga.cli.CliIT",
+            "dev.siaga.cli.FenceIT",
+            "dev.siaga.cli.LauncherIT",
+            "dev.siaga.install.PluginIT"
         })
 class CommandsIT {}

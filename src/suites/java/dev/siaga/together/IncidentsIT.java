@@ -11,6 +11,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.incident.PagesIT",
             "dev.siaga.incident.mirror.IncidentMirrorIT",
             "dev.siaga.incident.FailoverIncidentIT",
-            "dev.siaga.incident.RestoredIncidentIT"
+            "dev.siaga.incident.RestoredIncidentIT",
+            "dev.siaga.app.NeighbourIT"
         })
 class IncidentsIT {}

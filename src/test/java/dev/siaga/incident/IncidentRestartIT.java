@@ -14,7 +14,9 @@ import dev.siaga.lab.SingleCity;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,27 +24,37 @@ import org.junit.jupiter.api.io.TempDir;
 /** The packaged operator, killed while an incident is under way, and started again. */
 class IncidentRestartIT {
     @TempDir
-    private Path folder;
+    private static Path folder;
 
-    private SingleCity api;
-    private OperatorProcess operator;
+    private static SingleCity api;
+    private static OperatorProcess operator;
     private IncidentCity city;
 
-    @BeforeEach
-    void start() {
+    /** Each test leaves an operator running, which is the first one of the next test. */
+    @BeforeAll
+    static void start() {
         api = SingleCity.start(folder);
         api.prepareForOperator();
         operator = new OperatorProcess(api, folder);
         operator.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        operator.close();
+        api.close();
+    }
+
+    @BeforeEach
+    void newNamespace() {
         city = IncidentCity.inNewNamespace(api.client());
         city.route();
     }
 
     @AfterEach
-    void stop() {
+    void removeIncidents() {
+        api.client().resources(ServiceSLO.class).inNamespace(city.namespace()).delete();
         city.close();
-        operator.close();
-        api.close();
     }
 
     @Test
@@ -122,10 +134,11 @@ class IncidentRestartIT {
         operator.kill();
         city.declare("api-1", "SEV2", "respondWithin: 1h", "resolveWithin: 1h");
 
+        int ofEarlierOnes = operator.log().length();
         api.freezeApi();
         try {
             operator.start();
-            soon(() -> assertTrue(operator.log().contains("listSyncAndWatch failed")));
+            soon(() -> assertTrue(operator.log().substring(ofEarlierOnes).contains("listSyncAndWatch failed")));
         } finally {
             api.thawApi();
         }

@@ -100,7 +100,8 @@ class InstallIT {
     }
 
     @Test
-    void an_api_server_takes_an_overlay_and_every_sample() throws IOException {
+    void an_api_server_takes_an_overlay_and_every_sample_and_no_certificate_that_cert_manager_would_not_understand()
+            throws IOException {
         try (SingleCity city = SingleCity.start(folder)) {
             city.applyManifests("config/overlays/jakarta", Tools.certManager().toString());
             assertInstalled(city.client());
@@ -118,25 +119,21 @@ class InstallIT {
                 kubectl(city, "apply", "--server-side", "--dry-run=server", "-k", "config/samples/complete/" + each);
                 kubectl(city, "apply", "--server-side", "--dry-run=server", "-k", "config/samples/tutorial/" + each);
             }
+            assertRefusesWrongCertificate(city);
         }
     }
 
-    @Test
-    void a_certificate_that_cert_manager_would_not_understand_is_refused() throws IOException {
-        try (SingleCity city = SingleCity.start(folder)) {
-            city.applyManifests(Tools.certManager().toString());
-            awaitKind(city, "certificates.cert-manager.io");
-            Path wrong = folder.resolve("wrong.yaml");
-            Files.writeString(
-                    wrong,
-                    Files.readString(Path.of("config/quorum/base/certificates.yaml"))
-                            .replace("client auth", "everything"));
+    private void assertRefusesWrongCertificate(SingleCity city) throws IOException {
+        Path wrong = folder.resolve("wrong.yaml");
+        Files.writeString(
+                wrong,
+                Files.readString(Path.of("config/quorum/base/certificates.yaml"))
+                        .replace("client auth", "everything"));
 
-            AssertionError refused = assertThrows(
-                    AssertionError.class, () -> kubectl(city, "apply", "--server-side", "-f", wrong.toString()));
+        AssertionError refused = assertThrows(
+                AssertionError.class, () -> kubectl(city, "apply", "--server-side", "-f", wrong.toString()));
 
-            assertTrue(refused.getMessage().contains("spec.usages"), refused.getMessage());
-        }
+        assertTrue(refused.getMessage().contains("spec.usages"), refused.getMessage());
     }
 
     @Test

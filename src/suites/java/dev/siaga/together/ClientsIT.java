@@ -1,0 +1,15 @@
+package dev.siaga.together;
+
+import org.junit.platform.suite.api.SelectClasses;
+import org.junit.platform.suite.api.Suite;
+
+/** What needs Quarkus for a client or a template and no operator, in one JVM. */
+@Suite(failIfNoTests = false)
+@SelectClasses(
+        names = {
+            "dev.siaga.adapter.prometheus.IndicatorReaderIT",
+            "dev.siaga.slo.RecordedReaderIT",
+            "dev.siaga.page.PictureIT",
+            "dev.siaga.install.QuorumRolesIT"
+        })
+class ClientsIT {}
