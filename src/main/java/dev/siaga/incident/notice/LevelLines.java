@@ -63,8 +63,7 @@ final class LevelLines {
                                     .isPresent());
             if (due.test(who)) {
                 AtomicBoolean first = new AtomicBoolean(true);
-                // Later tries read the settings again: somebody may have mended the sink, or taken it out of the
-                // routes.
+                // Later tries read the settings again: the sink may be mended, or out of the routes.
                 lines.computeIfAbsent(sink, this::line)
                         .say(
                                 change,

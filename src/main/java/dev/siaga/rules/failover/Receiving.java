@@ -69,10 +69,7 @@ final class Receiving {
      * told as its leader only while the primary is stopped, and each change keeps Patroni busy for a second while no city writes.
      */
     static Optional<FailoverDecision> standingBy(Snapshot s, Reachable q) {
-        boolean moving = q.epoch()
-                .flatMap(EpochRecord::handover)
-                .filter(EpochRecord.Handover::open)
-                .isPresent();
+        boolean moving = q.epoch().flatMap(EpochRecord::successor).isPresent();
         return s.evidence()
                 .settings()
                 .map(Evidence.Settings::awaited)
