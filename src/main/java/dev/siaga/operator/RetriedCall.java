@@ -82,6 +82,9 @@ public final class RetriedCall<S> {
             SPEAKING.run(news.call());
             took(news);
             return true;
+        } catch (NotYet e) {
+            LOG.infof("%s waits: %s", about, e.getMessage());
+            return false;
         } catch (RuntimeException e) {
             LOG.warnf("%s state=%s not told yet: %s", about, news.state(), e);
             return false;

@@ -5,7 +5,6 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Announcer;
 import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Reason;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** One Event for each change of decision, and for an obstacle only if it lasts. */
 final class DecisionEvents {
-    private record Told(String action, Reason reason, Optional<String> obstacle) {}
-
     private final Announcer announcer;
-    private final Map<EstateKey, Told> told = new ConcurrentHashMap<>();
+    private final Map<EstateKey, ToldDecision> told = new ConcurrentHashMap<>();
     private final Obstacles obstacles = new Obstacles();
 
     DecisionEvents(Announcer announcer) {
@@ -31,7 +28,7 @@ final class DecisionEvents {
             Instant now) {
         Optional<String> lasting = obstacles.lasting(
                 estate.key(), decision.action(), obstacle, StandingBy.plannedWait(estate, decision), now);
-        Told event = new Told(decision.action(), decision.reason(), lasting);
+        ToldDecision event = ToldDecision.of(decision, lasting);
         if (event.equals(told.put(estate.key(), event))) {
             return;
         }

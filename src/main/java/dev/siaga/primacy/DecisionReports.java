@@ -11,7 +11,6 @@ import dev.siaga.operator.Announcer;
 import dev.siaga.primacy.trace.MoveTraces;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Reason;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
@@ -25,8 +24,6 @@ import org.jboss.logging.Logger;
 class DecisionReports {
     private static final Logger LOG = Logger.getLogger(DecisionReports.class);
 
-    private record Told(String action, Reason reason, Optional<String> obstacle) {}
-
     private final Announcer announcer;
     private final PrimacyMetrics metrics;
     private final FailoverIncidents failovers;
@@ -34,7 +31,7 @@ class DecisionReports {
     private final SituationIncidents situations;
     private final LevelReports levels;
     private final MoveTraces traces;
-    private final Map<EstateKey, Told> told = new ConcurrentHashMap<>();
+    private final Map<EstateKey, ToldDecision> told = new ConcurrentHashMap<>();
     private final DecisionEvents events;
 
     DecisionReports(
@@ -64,6 +61,7 @@ class DecisionReports {
         metrics.update(estate, seen);
         failovers.declare(
                 estate,
+                MoveHistory.KEPT,
                 move -> MoveHistory.incidentOf(Optional.ofNullable(policy.getStatus()), move),
                 move -> traces.idOf(estate.key(), move),
                 seen.estate().timing().recoveryTime(),
@@ -77,8 +75,8 @@ class DecisionReports {
     }
 
     private void log(EstateRuntime estate, Snapshot seen, FailoverDecision decision, Optional<String> obstacle) {
-        Told now = new Told(decision.action(), decision.reason(), obstacle);
-        Told before = told.put(estate.key(), now);
+        ToldDecision now = ToldDecision.of(decision, obstacle);
+        ToldDecision before = told.put(estate.key(), now);
         if (now.equals(before)) {
             return;
         }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /** The last moves as a policy's status tells them. */
 final class MoveHistory {
-    private static final int KEPT = 10;
+    static final int KEPT = 10;
 
     /** Where more is told of a move. */
     record Links(Optional<String> trace, Optional<String> incident) {}

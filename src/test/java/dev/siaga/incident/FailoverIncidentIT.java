@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentSpec;
@@ -16,7 +14,6 @@ import dev.siaga.app.OperatorCity;
 import dev.siaga.app.SampleEstate;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.incident.cause.FailoverIncidents;
-import dev.siaga.incident.desk.CauseReporter;
 import dev.siaga.lab.Patience;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
@@ -36,16 +33,12 @@ import org.junit.jupiter.api.Test;
 @TestProfile(WholeOperator.class)
 class FailoverIncidentIT {
     private static final Duration SOON = Duration.ofSeconds(90);
-    private static final Duration WITHIN = Duration.ofSeconds(5);
 
     @Inject
     EtcdClient etcd;
 
     @Inject
     FailoverIncidents failovers;
-
-    @Inject
-    CauseReporter reporter;
 
     private final KubernetesClient admin = OperatorCity.running().admin();
     private SampleEstate sample;
@@ -64,8 +57,8 @@ class FailoverIncidentIT {
 
     @Test
     void a_failover_opens_exactly_one_incident_with_its_measured_rto_and_what_is_known_of_its_cost() {
-        put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
-        put(sample.key().moveKey(2), move(2, "bandung", "HolderLost"));
+        quorum().put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
+        quorum().put(sample.key().moveKey(2), move(2, "bandung", "HolderLost"));
 
         await().ignoreExceptions()
                 .atMost(SOON)
@@ -76,8 +69,8 @@ class FailoverIncidentIT {
                                                 "writes were possible again after 17.2 s, within the objective of 180 s; what was lost isn't known until bandung is back (at least 120 bytes)")));
         assertEquals(
                 List.of("bandung"), incidents().getFirst().getSpec().affected().cities());
-        put(sample.key().moveKey(3), move(3, "surabaya", "SwitchedOver"));
-        put(sample.key().moveKey(4), move(4, "surabaya", "HolderLost"));
+        quorum().put(sample.key().moveKey(3), move(3, "surabaya", "SwitchedOver"));
+        quorum().put(sample.key().moveKey(4), move(4, "surabaya", "HolderLost"));
 
         await().atMost(SOON).until(() -> incidents().size() == 2);
         assertEquals(
@@ -90,25 +83,63 @@ class FailoverIncidentIT {
 
     @Test
     void a_failovers_incident_that_was_deleted_is_not_declared_again_by_the_next_operator() {
-        put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
-        put(sample.key().moveKey(2), move(2, "bandung", "HolderLost"));
-        await().atMost(SOON).until(() -> incidents().size() == 1);
-        Incident deleted = incidents().getFirst();
-        String name = deleted.getMetadata().getName();
-        await().ignoreExceptions().atMost(SOON).until(() -> recorded().equals(List.of(name)));
-        admin.resource(deleted).delete();
-        await().atMost(SOON).until(() -> incidents().isEmpty());
+        quorum().put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
+        quorum().put(sample.key().moveKey(2), move(2, "bandung", "HolderLost"));
+        String name = deleteRecorded();
 
         // All that a new operator would lack.
-        reporter.forget(sample.namespace(), deleted.getSpec().cause());
+
         failovers.forget(sample.key());
-        put(sample.key().moveKey(4), move(4, "surabaya", "HolderLost"));
+        quorum().put(sample.key().moveKey(4), move(4, "surabaya", "HolderLost"));
 
         await().ignoreExceptions().atMost(SOON).until(() -> recorded().size() == 2);
         assertEquals(name, recorded().getLast());
         assertEquals(
                 List.of("failover/orders/4"),
                 told("failover/").stream().map(IncidentSpec::cause).toList());
+    }
+
+    @Test
+    void a_failover_for_which_the_status_has_no_room_any_more_is_not_declared_again() {
+        quorum().put(sample.key().epochKey(), sample.epoch(13, "jakarta"));
+        quorum().put(sample.key().moveKey(2), move(2, "bandung", "HolderLost"));
+        deleteRecorded();
+        for (int epoch = 3; epoch <= 12; epoch++) {
+            quorum().put(sample.key().moveKey(epoch), move(epoch, "surabaya", "SwitchedOver"));
+        }
+        await().ignoreExceptions().atMost(SOON).until(() -> recorded().isEmpty());
+
+        failovers.forget(sample.key());
+        quorum().put(sample.key().moveKey(13), move(13, "surabaya", "HolderLost"));
+
+        await().ignoreExceptions().atMost(SOON).until(() -> recorded().size() == 1);
+        assertEquals(
+                List.of("failover/orders/13"),
+                told("failover/").stream().map(IncidentSpec::cause).toList());
+    }
+
+    @Test
+    void a_failover_in_an_epoch_that_the_quorum_gives_again_is_declared() {
+        quorum().put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
+        quorum().put(sample.key().moveKey(2), move(2, "bandung", "HolderLost"));
+        deleteRecorded();
+
+        quorum().put(sample.key().moveKey(2), move(2, "surabaya", "HolderLost"));
+
+        await().atMost(SOON).until(() -> incidents().size() == 1);
+        assertEquals(
+                List.of("surabaya"), incidents().getFirst().getSpec().affected().cities());
+    }
+
+    /** Deletes the one incident as soon as the policy's status names it, and says its name. */
+    private String deleteRecorded() {
+        await().atMost(SOON).until(() -> incidents().size() == 1);
+        Incident deleted = incidents().getFirst();
+        String name = deleted.getMetadata().getName();
+        await().ignoreExceptions().atMost(SOON).until(() -> recorded().equals(List.of(name)));
+        admin.resource(deleted).delete();
+        await().atMost(SOON).until(() -> incidents().isEmpty());
+        return name;
     }
 
     private List<String> recorded() {
@@ -120,7 +151,7 @@ class FailoverIncidentIT {
 
     @Test
     void a_quorum_that_stays_silent_is_one_incident_until_it_answers_again() {
-        put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
+        quorum().put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
         await().atMost(SOON).until(() -> standing("quorum/").isEmpty());
 
         OperatorCity.running().stallQuorum();
@@ -143,34 +174,33 @@ class FailoverIncidentIT {
 
     @Test
     void a_failover_that_would_lose_too_much_asks_a_human_until_somebody_takes_over() {
-        put(sample.key().epochKey(), sample.epoch(2, "surabaya"));
+        quorum().put(sample.key().epochKey(), sample.epoch(2, "surabaya"));
         String behind = sample.beacon("bandung", "STANDBY").replace("\"position\":100", "\"position\":50");
 
         await().ignoreExceptions().atMost(SOON).untilAsserted(() -> {
-            put(sample.key().beaconKey("bandung"), behind); // A city that lives goes on speaking.
+            quorum().put(sample.key().beaconKey("bandung"), behind); // A city that lives goes on speaking.
             IncidentSpec held = standing("held/").getFirst();
             assertEquals("held/orders/2 SEV1", held.cause() + " " + held.severity());
             assertTrue(held.summary().contains("set onRpoBreach to Promote, or bring surabaya back"), held.summary());
         });
 
-        put(sample.key().epochKey(), sample.epoch(3, "bandung"));
-        put(sample.key().holderKey(), "{\"city\":\"bandung\",\"epoch\":3}");
+        sample.holder(quorum(), 3, "bandung");
         await().atMost(SOON).until(() -> standing("held/").isEmpty());
         assertEquals(1, told("held/").size());
     }
 
     @Test
     void what_the_old_primary_brings_back_goes_onto_its_failovers_timeline_once() {
-        put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
+        quorum().put(sample.key().epochKey(), sample.epoch(2, "jakarta"));
         String move = move(2, "bandung", "HolderLost");
-        put(sample.key().moveKey(2), move);
+        quorum().put(sample.key().moveKey(2), move);
         await().atMost(SOON).until(() -> incidents().size() == 1);
 
-        put(
-                sample.key().moveKey(2),
-                move.replace(
-                        "}",
-                        ",\"lastCommit\":\"2026-11-20T12:00:00Z\",\"divergedBytes\":4096,\"divergedUntil\":\"2026-11-20T12:00:01Z\"}"));
+        quorum().put(
+                        sample.key().moveKey(2),
+                        move.replace(
+                                "}",
+                                ",\"lastCommit\":\"2026-11-20T12:00:00Z\",\"divergedBytes\":4096,\"divergedUntil\":\"2026-11-20T12:00:01Z\"}"));
 
         await().ignoreExceptions()
                 .atMost(SOON)
@@ -222,9 +252,7 @@ class FailoverIncidentIT {
                 {"epoch":%d,"from":"%s","to":"jakarta","reason":"%s","startedAt":"%s","completedAt":"%s","rtoSeconds":17.2,"lostBytes":120}""".formatted(epoch, from, reason, completed.minusMillis(17_200), completed);
     }
 
-    /** Repeated until it is answered: a quorum that has just started is slow, and the same document may be written twice. */
-    private void put(String key, String value) {
-        Txn write = Txn.always(new Operation.Put(key, value, 0));
-        await().atMost(SOON).until(() -> etcd.txn(write, WITHIN) instanceof QuorumAnswer.Answered);
+    private QuorumKeys quorum() {
+        return new QuorumKeys(etcd, SOON);
     }
 }

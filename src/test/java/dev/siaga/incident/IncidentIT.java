@@ -226,9 +226,9 @@ class IncidentIT {
         city.write(name, "{\"resolution\":" + deed("Budi", "rolled back") + "}");
         soon(() -> assertEquals("PostmortemPending", city.status(name).phase()));
 
-        soon(() -> assertTrue(observe("120 bytes were given up")));
-        soon(() -> assertTrue(observe("120 bytes were given up")));
-        soon(() -> assertTrue(observe("and the mail queue grew")));
+        assertTrue(observe("120 bytes were given up"));
+        assertTrue(observe("120 bytes were given up"));
+        assertTrue(observe("and the mail queue grew"));
 
         soon(() -> assertEquals("Observed", city.kinds(name).getLast()));
         soon(() -> assertEquals(

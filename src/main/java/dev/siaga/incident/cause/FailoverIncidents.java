@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -35,36 +36,60 @@ public class FailoverIncidents {
         this.reporter = reporter;
     }
 
-    /** @param recorded the incident that a move has had already: somebody may have deleted it since */
+    /**
+     * @param newest of how many moves there is a record: an older one may have had its incident
+     * @param recorded the incident that a move has had already: somebody may have deleted it since
+     */
     public void declare(
             EstateRuntime estate,
+            int newest,
             Function<Move, Optional<String>> recorded,
             Function<Move, Optional<String>> traceOf,
             Duration recoveryTime,
             Instant now) {
         List<Move> moves = estate.reading().moves();
-        if (moves.equals(known.put(estate.key(), moves))) {
+        List<Move> before = known.put(estate.key(), moves);
+        if (moves.equals(before)) {
             return;
         }
+        forget(estate.key(), before, moves);
         String namespace = estate.key().namespace();
-        for (Move move : moves) {
+        for (Move move : moves.stream().limit(newest).toList()) {
             String key = causeKey(estate.key(), move);
             recorded.apply(move)
                     .ifPresentOrElse(
                             name -> reporter.recall(namespace, key, name),
                             () -> cause(estate.key(), estate.self(), move, traceOf.apply(move), recoveryTime, now)
                                     .ifPresent(cause -> reporter.declare(namespace, cause)));
-            observation(estate.self(), move).ifPresent(text -> reporter.observe(namespace, key, text, now));
+        }
+        for (Move move : moves) {
+            observation(estate.self(), move)
+                    .ifPresent(text -> reporter.observe(namespace, causeKey(estate.key(), move), text, now));
         }
     }
 
     /** The incident of a move, as soon as it is declared. */
     public Optional<String> nameOf(EstateKey estate, Move move) {
-        return reporter.incidentOf(estate.namespace(), causeKey(estate, move));
+        return among(known.getOrDefault(estate, List.of()), move)
+                ? reporter.incidentOf(estate.namespace(), causeKey(estate, move))
+                : Optional.empty();
     }
 
     public void forget(EstateKey estate) {
-        known.remove(estate);
+        forget(estate, known.remove(estate), List.of());
+    }
+
+    /** A quorum that was set back, or emptied, gives an epoch again: that is another failover, which has no incident yet. */
+    private void forget(EstateKey estate, List<Move> before, List<Move> now) {
+        Objects.requireNonNullElse(before, List.<Move>of()).stream()
+                .filter(old -> !among(now, old))
+                .forEach(gone -> reporter.forget(estate.namespace(), causeKey(estate, gone)));
+    }
+
+    private static boolean among(List<Move> moves, Move move) {
+        return moves.stream()
+                .anyMatch(other ->
+                        other.epoch() == move.epoch() && other.startedAt().equals(move.startedAt()));
     }
 
     /** What a move means, if it is a failover to this city that ended a moment ago. A planned move is no incident. */

@@ -1,5 +1,6 @@
 package dev.siaga.incident.desk;
 
+import dev.siaga.operator.NotYet;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.RetriedCall;
 import dev.siaga.rules.incident.Cause;
@@ -96,7 +97,7 @@ public class CauseReporter {
                 .computeIfAbsent(new Matter(namespace, cause), this::insistence)
                 .say(text, () -> {
                     if (!of(namespace, cause).settled()) {
-                        throw new IllegalStateException("its incident isn't declared yet");
+                        throw new NotYet("its incident isn't declared yet");
                     }
                     LOG.infof(
                             "namespace=%s cause=%s observed=%s %s",
@@ -106,8 +107,10 @@ public class CauseReporter {
 
     /** Nothing more is to be told of the cause. */
     public void forget(String namespace, String cause) {
-        names.remove(new Matter(namespace, cause));
-        Optional.ofNullable(matters.remove(new Matter(namespace, cause))).ifPresent(RetriedCall::giveUp);
+        Matter matter = new Matter(namespace, cause);
+        names.remove(matter);
+        Optional.ofNullable(matters.remove(matter)).ifPresent(RetriedCall::giveUp);
+        Optional.ofNullable(observations.remove(matter)).ifPresent(RetriedCall::giveUp);
     }
 
     private void say(String namespace, String cause, Seen seen, Runnable call) {

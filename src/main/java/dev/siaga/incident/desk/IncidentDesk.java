@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentDeed;
 import dev.siaga.api.v1alpha1.IncidentSpec;
-import dev.siaga.incident.NotDeclaredYet;
 import dev.siaga.incident.mirror.EstateMirror;
 import dev.siaga.incident.mirror.IncidentMirror;
 import dev.siaga.incident.mirror.SharedCauses;
 import dev.siaga.incident.resource.CourseMapping;
 import dev.siaga.incident.resource.DeclaredBefore;
+import dev.siaga.operator.NotYet;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Declaring;
 import dev.siaga.rules.incident.Stamp;
@@ -32,7 +32,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /**
  * Where the other controllers declare what went wrong. One cause has one open incident: to declare it again changes nothing, raises it, or reopens
  * it. Every call may be repeated; one that can't reach the API server throws {@link KubernetesClientException}, and is to be repeated; so is one of a
- * cause that all cities see and that throws {@link NotDeclaredYet}.
+ * cause that all cities see and that throws {@link NotYet}.
  */
 @Singleton
 public class IncidentDesk {
@@ -85,7 +85,7 @@ public class IncidentDesk {
     private Declaring decide(String namespace, Cause cause, List<Incident> had, Instant now) {
         Optional<EstateMirror> estate = mirror.of(namespace);
         if (cause.shared() && !mirror.knowsEstates()) {
-            throw new NotDeclaredYet("the estates aren't listed yet");
+            throw new NotYet("the estates aren't listed yet");
         }
         if (cause.shared() && estate.isPresent()) {
             return shared.decide(estate.get(), cause, had, now, reopenWithin);

@@ -25,10 +25,9 @@ final class SpecPatch {
 
     private final ArrayNode steps = JsonNodeFactory.instance.arrayNode();
 
-    /** Refused, and so to be repeated, when somebody else has written in between. */
+    /** Refused, and so to be repeated, when somebody else has changed the spec in between. A new status, which comes often, is no such change. */
     SpecPatch onlyIfStill(Incident incident) {
-        step("test", "/metadata/resourceVersion")
-                .put("value", incident.getMetadata().getResourceVersion());
+        step("test", "/metadata/generation").put("value", incident.getMetadata().getGeneration());
         return this;
     }
 

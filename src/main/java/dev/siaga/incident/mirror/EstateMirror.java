@@ -195,7 +195,7 @@ public final class EstateMirror {
             case Answered<Boolean> _ ->
                 LOG.debugf("estate=%s incident=%s another city has written it", estate.key(), head.uid());
             case Unavailable<Boolean> u ->
-                LOG.warnf("estate=%s incident=%s not written: %s", estate.key(), head.uid(), u.reason());
+                LOG.warnf("estate=%s incident=%s not written: %s", estate.key(), head.name(), u.reason());
         }
     }
 

@@ -5,11 +5,11 @@ import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.api.v1alpha1.Incident;
-import dev.siaga.incident.NotDeclaredYet;
 import dev.siaga.incident.desk.IncidentDesk;
 import dev.siaga.incident.resource.CourseMapping;
 import dev.siaga.incident.resource.DeclaredBefore;
 import dev.siaga.incident.resource.Origin;
+import dev.siaga.operator.NotYet;
 import dev.siaga.operator.Refusals;
 import dev.siaga.quorum.IncidentStore;
 import dev.siaga.quorum.IncidentStore.Held;
@@ -69,13 +69,13 @@ public class SharedCauses {
         boolean enough = waitedFor(once).compareTo(aloneAfter) >= 0;
         Optional<Standing> answer = ask(mirror, base, reopenWithin);
         if (answer.isEmpty() && !enough) {
-            throw new NotDeclaredYet("the quorum doesn't say whether another city has declared it");
+            throw new NotYet("the quorum doesn't say whether another city has declared it");
         }
         Declaring decision = answer.isEmpty()
                 ? local(cause, had, 0, now, reopenWithin)
                 : switch (answer.get().claiming()) {
                     case Claiming.Elsewhere(String city, String name) -> new Declaring.Leave(name);
-                    case Claiming.Await(String why) when !enough -> throw new NotDeclaredYet(why);
+                    case Claiming.Await(String why) when !enough -> throw new NotYet(why);
                     case Claiming.Await _, Claiming.Take _, Claiming.Ours _ ->
                         claimed(
                                 mirror,
@@ -115,14 +115,14 @@ public class SharedCauses {
             return decision;
         }
         if (opens && standing.claiming() instanceof Claiming.Ours && standing.open()) {
-            throw new NotDeclaredYet("it is being made here from the quorum's record");
+            throw new NotYet("it is being made here from the quorum's record");
         }
         String self = mirror.sight().self();
         Origin incident = opens
                 ? new Origin(self, decision.name(), "")
                 : Origin.of(DeclaredBefore.named(had, decision.name()), self);
         if (!claim(mirror, base, standing, incident)) {
-            throw new NotDeclaredYet("another city was faster, or the quorum didn't answer");
+            throw new NotYet("another city was faster, or the quorum didn't answer");
         }
         return decision;
     }

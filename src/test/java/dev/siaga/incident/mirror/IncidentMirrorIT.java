@@ -18,10 +18,10 @@ import dev.siaga.app.SampleEstate;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.incident.IncidentCity;
-import dev.siaga.incident.NotDeclaredYet;
 import dev.siaga.incident.desk.IncidentDesk;
 import dev.siaga.incident.resource.Origin;
 import dev.siaga.lab.Patience;
+import dev.siaga.operator.NotYet;
 import dev.siaga.operator.Refusals;
 import dev.siaga.quorum.IncidentStore;
 import dev.siaga.quorum.IncidentStore.Held;
@@ -235,7 +235,7 @@ class IncidentMirrorIT {
 
         OperatorCity.running().stallQuorum();
         try {
-            assertThrows(NotDeclaredYet.class, () -> desk.declare(sample.namespace(), cause));
+            assertThrows(NotYet.class, () -> desk.declare(sample.namespace(), cause));
             soon(() -> assertEquals(new Declaring.Open(base + "-1"), desk.declare(sample.namespace(), cause)));
         } finally {
             OperatorCity.running().resumeQuorum();
@@ -261,7 +261,7 @@ class IncidentMirrorIT {
             try {
                 return causes.decide(mirror, cause, List.of(), Instant.now(), Duration.ofHours(1))
                         instanceof Declaring.Open;
-            } catch (NotDeclaredYet _) {
+            } catch (NotYet _) {
                 return false;
             }
         };
