@@ -60,5 +60,9 @@ class SynchronousIT extends FaultScenario {
                 .tell("%s first_write_s=%.1f lost_rows=%d primary=%s"
                         .formatted(scenario, first.toMillis() / 1000.0, lost.size(), primary));
         assertEquals(List.of(), lost);
+        assertEquals(
+                "HolderSealed",
+                status(primary).orElseThrow().history().getFirst().reason(),
+                "a takeover that waits for the old primary's end has another reason");
     }
 }
