@@ -78,8 +78,10 @@ final class EtcdCalls {
             if (!left.isPositive() || (sent && !call.repeatable())) {
                 break;
             }
+            Optional<String> shown = login.token();
             switch (askOne(member, call, deadline)) {
                 case Outcome.Done<T>(T value, Revision revision) -> {
+                    login.answered(shown, revision);
                     return new QuorumAnswer.Answered<>(value, revision);
                 }
                 case Outcome.Refused<T>(String reason) -> {

@@ -33,12 +33,15 @@ final class Login {
 
     private static final Duration TELL_AGAIN = Duration.ofMinutes(5);
 
+    /** @param revision where the quorum stood then */
+    private record Given(String token, long revision) {}
+
     private final Optional<String> user;
     private final Optional<Path> passwordFile;
     private final ReentrantLock oneAtATime = new ReentrantLock();
     private final AtomicLong deniedAt = new AtomicLong();
 
-    private volatile Optional<String> token = Optional.empty();
+    private volatile Optional<Given> given = Optional.empty();
 
     Login(Optional<String> user, Optional<Path> passwordFile) {
         this.user = user;
@@ -66,13 +69,24 @@ final class Login {
     }
 
     Optional<String> token() {
-        return token;
+        return given.map(Given::token);
     }
 
     /** The next request shows no token, and so hears what the quorum wants. */
     void forget(Optional<String> useless) {
-        if (token.equals(useless)) {
-            token = Optional.empty();
+        if (token().equals(useless)) {
+            given = Optional.empty();
+        }
+    }
+
+    /**
+     * A quorum that answers from further back than where it gave the token has begun anew, and keeps no users yet. Once it is given some, it would keep
+     * whoever shows that token waiting.
+     */
+    void answered(Optional<String> shown, Revision at) {
+        if (at.number() > 0
+                && given.filter(then -> at.number() < then.revision()).isPresent()) {
+            forget(shown);
         }
     }
 
@@ -88,6 +102,7 @@ final class Login {
             return new Outcome.Failed<>("interrupted", false);
         }
         try {
+            Optional<String> token = token();
             return token.isPresent() && !token.equals(unknown)
                     ? new Outcome.Done<>(token.get(), Revision.NONE)
                     : logIn(reason, ask);
@@ -108,8 +123,8 @@ final class Login {
                 Encoding.login(user.get(), password.get()),
                 said -> new Outcome.Done<>(Decoding.token(said), Decoding.revision(said)),
                 true));
-        if (answer instanceof Outcome.Done<String>(String granted, Revision _)) {
-            token = Optional.of(granted);
+        if (answer instanceof Outcome.Done<String>(String granted, Revision at)) {
+            given = Optional.of(new Given(granted, at.number()));
             LOG.infof("user=%s logged in at the quorum, which said: %s", user.get(), reason);
         }
         return answer;
