@@ -74,10 +74,10 @@ final class CitySituations {
                 s.toldByFailover(city));
     }
 
-    /** A city that is down is behind as well. */
+    /** A city that is down is behind as well. Where no primary runs nobody can stream: that is no fault of a standby city. */
     private static Row behind(Situations s, City city) {
         Finding found = s.replication().get(city);
-        if (found == null || s.down(city).isPresent()) {
+        if (found == null || s.down(city).isPresent() || !s.primaryRuns()) {
             return new Row.Open();
         }
         return switch (found.verdict()) {

@@ -106,6 +106,12 @@ record Situations(
         return cities.stream().filter(city -> down(city).isPresent()).toList();
     }
 
+    boolean primaryRuns() {
+        return Optional.ofNullable(beacons.get(primary))
+                .filter(beacon -> beacon.role() == Beacon.Role.PRIMARY)
+                .isPresent();
+    }
+
     CityFindings of(City city) {
         return findings.getOrDefault(city, CityFindings.NONE);
     }

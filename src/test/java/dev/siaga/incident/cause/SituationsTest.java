@@ -193,6 +193,16 @@ class SituationsTest {
     }
 
     @Test
+    void whileThePrimarysDatabaseIsDownNoStandbyIsBehind() {
+        hear(JAKARTA, "UNKNOWN", 0, "");
+        hear(BANDUNG, "STANDBY", 2, "\"streaming\":false");
+        hear(SURABAYA, "STANDBY", 2, "\"streaming\":false");
+
+        assertEquals(Map.of(), seen());
+        assertInstanceOf(Row.Open.class, rows().get("lag/orders/bandung"), "nor has one that was behind caught up");
+    }
+
+    @Test
     void withoutAQuorumOrBeforeAdoptionNothingIsKnown() {
         documents.remove("epoch");
         documents.remove("cities/bandung");
