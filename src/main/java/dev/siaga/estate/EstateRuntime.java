@@ -281,7 +281,7 @@ public final class EstateRuntime {
                 self,
                 estate(),
                 now,
-                sight.quorum(),
+                sight.quorum(estate().timing()),
                 permit(),
                 permit.known()
                         ? seen.within(estate().timing().permit())

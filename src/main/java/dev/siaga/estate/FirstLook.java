@@ -16,7 +16,7 @@ public final class FirstLook {
     /** Whether the quorum is untried, or the permit or the members haven't been seen yet. */
     public static boolean isAwaited(EstateRuntime estate) {
         return estate.sight().isNew()
-                && (estate.sight().quorum().untried()
+                && (estate.sight().quorum(estate.estate().timing()).untried()
                         || !estate.permitSight().known()
                         || estate.evidence() instanceof Evidence.Blind);
     }

@@ -64,6 +64,16 @@ public final class PositionArrivals {
         return Optional.of(new Lag(Duration.ofNanos(latest - marks.getFirst().from()), true));
     }
 
+    /** The latest position that has been known for so long, or else the earliest; empty while nothing is known of the primary. */
+    synchronized Optional<Lsn> knownFor(Duration time) {
+        long then = nanoTime.getAsLong() - time.toNanos();
+        return marks.reversed().stream()
+                .filter(mark -> mark.from() - then <= 0)
+                .findFirst()
+                .or(() -> Optional.ofNullable(marks.peekFirst()))
+                .map(Mark::position);
+    }
+
     /** What the primary had, and how long before the last that is known of it, oldest first; no older than this. */
     public synchronized List<PositionHistory.Past> last(Duration time) {
         return marks.stream()

@@ -221,7 +221,7 @@ public final class QuorumSight {
         return writes.tookSince(nanos);
     }
 
-    synchronized Quorum quorum() {
+    synchronized Quorum quorum(Timing timing) {
         boolean untried = firstQuestions > 0 && isNew();
         return silence.<Quorum>map(why -> new Quorum.Unreachable(why, since(lostAt), untried))
                 .or(() -> writes.refusal(isNew()))
@@ -231,7 +231,8 @@ public final class QuorumSight {
                         reading.beacons(),
                         holderGoneFor(),
                         since(renewalSeenAt),
-                        view()));
+                        view(),
+                        arrivals.knownFor(timing.resolution())));
     }
 
     private Quorum.View view() {

@@ -25,7 +25,7 @@ public record ReplicationView(Finding finding, Optional<Duration> lag, int strea
                     estate.estate().cities().size() - 1);
         }
         Timing timing = estate.estate().timing();
-        Duration resolution = timing.renewEvery().multipliedBy(2);
+        Duration resolution = timing.resolution();
         Optional<Lag> lag = estate.sight().arrivals().lag(city.position());
         Finding finding = holder.isEmpty()
                 ? Finding.notMeasured("no city holds primacy")

@@ -63,7 +63,10 @@ class FirstLookTest {
         learns(true, true, true);
 
         writeFails("no answer in 3 s");
-        assertInstanceOf(Quorum.Unreachable.class, estate.sight().quorum(), "nobody goes by it meanwhile");
+        assertInstanceOf(
+                Quorum.Unreachable.class,
+                estate.sight().quorum(estate.estate().timing()),
+                "nobody goes by it meanwhile");
         assertEquals(SiagaLevel.NORMAL, toldAfterNormal());
 
         writeFails("no answer in 3 s");

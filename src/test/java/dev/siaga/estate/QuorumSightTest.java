@@ -172,7 +172,9 @@ class QuorumSightTest {
         seconds += 5;
         writes(9, true);
         assertEquals(Duration.ofSeconds(5), sight.holderSilentFor());
-        assertEquals(Duration.ZERO, ((Quorum.Reachable) sight.quorum()).lastRenewalSeen());
+        assertEquals(
+                Duration.ZERO,
+                ((Quorum.Reachable) sight.quorum(GivenEstate.at(clock).estate().timing())).lastRenewalSeen());
 
         writes(10, false);
         assertEquals(Duration.ZERO, sight.holderSilentFor(), "the holder takes it back");
@@ -186,7 +188,10 @@ class QuorumSightTest {
         writes(8, false, asked);
 
         assertEquals(Duration.ofSeconds(2), sight.holderSilentFor());
-        assertEquals(Duration.ZERO, ((Quorum.Reachable) sight.quorum()).lastRenewalSeen(), "or after it");
+        assertEquals(
+                Duration.ZERO,
+                ((Quorum.Reachable) sight.quorum(GivenEstate.at(clock).estate().timing())).lastRenewalSeen(),
+                "or after it");
     }
 
     @Test

@@ -49,7 +49,7 @@ class WriteSightTest {
         reads(revision);
         sight.wrote(TAKEN, timing);
         reads(revision + 1);
-        assertInstanceOf(Quorum.Reachable.class, sight.quorum());
+        assertInstanceOf(Quorum.Reachable.class, sight.quorum(timing));
     }
 
     @Test
@@ -58,7 +58,7 @@ class WriteSightTest {
         millis += 500;
         reads(revision);
 
-        var full = assertInstanceOf(Quorum.Unreachable.class, sight.quorum());
+        var full = assertInstanceOf(Quorum.Unreachable.class, sight.quorum(timing));
         assertEquals(Reason.QUORUM_FULL, full.reason());
         assertEquals(Duration.ofMillis(500), full.since());
         assertTrue(full.why().contains("defragment") && full.why().contains("docs/quorum.md"), full.why());
@@ -68,7 +68,7 @@ class WriteSightTest {
     void aRefusedWriteOfAnotherKindNamesItsOwnRemedy() {
         sight.wrote(new QuorumAnswer.Unavailable<>("etcdserver: permission denied", false), timing);
 
-        var denied = assertInstanceOf(Quorum.Unreachable.class, sight.quorum());
+        var denied = assertInstanceOf(Quorum.Unreachable.class, sight.quorum(timing));
         assertEquals(Reason.QUORUM_REFUSES, denied.reason());
         assertTrue(denied.why().contains("run the job of the roles"), denied.why());
     }
@@ -89,12 +89,12 @@ class WriteSightTest {
     void anAnswerThatIsLateCountsOnlyOnceThePermitHasEnded() {
         millis += 2_000;
         sight.wrote(LATE, timing);
-        assertInstanceOf(Quorum.Reachable.class, sight.quorum());
+        assertInstanceOf(Quorum.Reachable.class, sight.quorum(timing));
 
         millis += 4_000;
         sight.wrote(LATE, timing);
 
-        var silent = assertInstanceOf(Quorum.Unreachable.class, sight.quorum());
+        var silent = assertInstanceOf(Quorum.Unreachable.class, sight.quorum(timing));
         assertEquals(Reason.QUORUM_REFUSES, silent.reason());
         assertEquals("jakarta: no answer", silent.why());
     }
@@ -105,11 +105,11 @@ class WriteSightTest {
 
         millis += timing.lease().toMillis();
 
-        assertInstanceOf(Quorum.Reachable.class, sight.quorum());
+        assertInstanceOf(Quorum.Reachable.class, sight.quorum(timing));
     }
 
     private Quorum.Reachable reachable() {
-        return assertInstanceOf(Quorum.Reachable.class, sight.quorum());
+        return assertInstanceOf(Quorum.Reachable.class, sight.quorum(timing));
     }
 
     /** All that is there was written at this revision. */

@@ -57,7 +57,8 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
         // Who has sealed itself off is ranked like anybody else: what commits waited for stops nobody then.
         EpochRecord found = sealed ? last.received(Receipts.NONE) : last;
         Quorum.View view = q.setBack() ? Quorum.View.SET_BACK : Quorum.View.CURRENT;
-        var vacant = new Quorum.Reachable(Optional.empty(), Optional.of(found), Map.copyOf(living), LATER, LATER, view);
+        var vacant = new Quorum.Reachable(
+                Optional.empty(), Optional.of(found), Map.copyOf(living), LATER, LATER, view, Optional.empty());
         Map<City, FailoverDecision> decisions = new HashMap<>();
         living.values().forEach(b -> decisions.put(b.city(), FailoverDecider.decide(as(b, s, vacant, last))));
         return s.estate().cities().stream()

@@ -35,6 +35,8 @@ public sealed interface Quorum {
     /**
      * One linearizable read of the estate. Both durations count on this operator's own clock: {@code holderGoneFor} since it first saw
      * the epoch's holder missing, zero while there is one; {@code lastRenewalSeen} since it first saw the epoch's record as it is now.
+     *
+     * @param reportable the last position of the primary that a city in step with it has had the time to report
      */
     record Reachable(
             Optional<Holder> holder,
@@ -42,12 +44,25 @@ public sealed interface Quorum {
             Map<City, Beacon> beacons,
             Duration holderGoneFor,
             Duration lastRenewalSeen,
-            View view)
+            View view,
+            Optional<Lsn> reportable)
             implements Quorum {
 
         /** Whether a city holds primacy. */
         public boolean holds(City city) {
             return holder.filter(h -> h.city().equals(city)).isPresent();
+        }
+
+        /**
+         * Whether a city's beacon shows it further behind than the recovery point. A replica of the holder that has just started knows of no earlier
+         * position, and so gives the present one as the floor: no beacon can show that one yet.
+         */
+        boolean late(Beacon beacon) {
+            return epoch.filter(record -> beacon.position().compareTo(record.floor()) < 0)
+                            .isPresent()
+                    && reportable
+                            .filter(position -> beacon.position().compareTo(position) >= 0)
+                            .isEmpty();
         }
 
         /** Whether the holder says that it accepts writes. */

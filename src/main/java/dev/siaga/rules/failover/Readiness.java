@@ -94,9 +94,8 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
                 .filter(city -> !city.equals(epoch.city()))
                 .filter(city -> q.beacons().containsKey(city))
                 .toList();
-        List<City> late = standbys.stream()
-                .filter(city -> q.beacons().get(city).position().compareTo(epoch.floor()) < 0)
-                .toList();
+        List<City> late =
+                standbys.stream().filter(city -> q.late(q.beacons().get(city))).toList();
         if (!late.isEmpty() && late.size() == standbys.size()) {
             two.add("no standby city is within the recovery point");
         } else {

@@ -29,6 +29,11 @@ public record Timing(
         return lease.minus(margin);
     }
 
+    /** How far apart two cities' positions may seem although they are the same: that of each becomes known up to a renewal late. */
+    public Duration resolution() {
+        return renewEvery.multipliedBy(2);
+    }
+
     /**
      * The time within which Patroni itself stops accepting writes once it may not renew: with a required watchdog its ttl, within which a
      * frozen node is reset; else one loop and two rounds of retries, and what an immediate stop takes. A renewal carries the time at which it was

@@ -151,7 +151,8 @@ class FenceTimingProperties {
                             beacons,
                             Duration.ofMillis(now - goneAt),
                             Duration.ofMillis(now - renewalSeenAt),
-                            Quorum.View.CURRENT));
+                            Quorum.View.CURRENT,
+                            Optional.empty()));
         }
     }
 

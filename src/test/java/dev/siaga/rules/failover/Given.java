@@ -311,7 +311,13 @@ final class Given {
                 Estate.Commits.ALONE);
         Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1), false))
                 .orElseGet(() -> new Quorum.Reachable(
-                        holder, epoch, Map.copyOf(beacons), goneFor, renewalSeen.orElse(goneFor), view));
+                        holder,
+                        epoch,
+                        Map.copyOf(beacons),
+                        goneFor,
+                        renewalSeen.orElse(goneFor),
+                        view,
+                        Optional.empty()));
         return new Snapshot(
                 self, estate, NOW, quorum, permit, evidence, unsound, highestEpoch, lastHolder, lastPrimary, slot);
     }

@@ -296,7 +296,8 @@ class SafetyProperties {
                 held ? Duration.ZERO : Duration.ofSeconds(gone),
                 Duration.ofSeconds(gone + dice.between(0, 10)),
                 dice.maybe(0.2, () -> dice.of(Quorum.View.CATCHING_UP, Quorum.View.SET_BACK))
-                        .orElse(Quorum.View.CURRENT));
+                        .orElse(Quorum.View.CURRENT),
+                Optional.empty());
     }
 
     private static EpochRecord epoch(Dice dice) {
