@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The packaged operator as a process of its own, with its service account, so that it can be killed as a lost Node kills it. Unless told otherwise no
+ * The packaged operator as a process of its own, with its service account, so that it can be killed without warning. Unless told otherwise no
  * quorum answers it: incidents need none.
  */
 public final class OperatorProcess implements AutoCloseable {
@@ -79,7 +79,8 @@ public final class OperatorProcess implements AutoCloseable {
         List<String> properties = new ArrayList<>(List.of(
                 "-Dquarkus.http.port=" + port,
                 "-Dsiaga.city=jakarta",
-                "-Dsiaga.leader.lease=5S",
+                // One that loses the lead ends itself, and no kubelet starts it again here.
+                "-Dsiaga.leader.lease=60S",
                 // The other cities are made up.
                 "-Dsiaga.ways=false",
                 // What it speaks to runs beside it.
@@ -94,8 +95,9 @@ public final class OperatorProcess implements AutoCloseable {
                 starting.command(Stream.of(List.of("setsid"), Niceness.words(10), starting.command())
                         .flatMap(List::stream)
                         .toList());
-                starting.environment().put("HOSTNAME", "siaga-" + port); // its name in the election of a leader
             }
+            // Its name in the election of a leader: after a kill it has its lead back at once, as in its old Pod.
+            starting.environment().put("HOSTNAME", "siaga-" + port);
             process = starting.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             folder.resolve("operator.log").toFile()))
