@@ -177,8 +177,10 @@ class IncidentMirrorIT {
         city.declare("api-1", "SEV2", "respondWithin: 1h", "resolveWithin: 1h");
         soon(() -> assertEquals("True Delivered", city.condition("api-1", "Notified")));
         soon(() -> assertEquals("True Mirrored", city.condition("api-1", "Mirrored")));
-        int told = city.first.requests().size();
         Head head = head(uid("api-1")).orElseThrow();
+        // Of this incident alone: after some seconds the estate, in which no database runs, has one of its own.
+        List<String> told = sent(city.first, head.uid());
+        assertFalse(told.isEmpty());
 
         write(head.keptBy("surabaya", head.written()), body(head.uid()));
 
@@ -190,7 +192,7 @@ class IncidentMirrorIT {
         write(head.keptBy("surabaya", head.written()).buried(head.written()), body(head.uid()));
         soon(() -> assertEquals(Optional.empty(), head(head.uid())));
         assertEquals("True HandedOver", city.condition("api-1", "Mirrored"));
-        assertEquals(told, city.first.requests().size());
+        assertEquals(told, sent(city.first, head.uid()));
         assertFalse(
                 sent(city.first, head.uid()).stream().anyMatch(text -> text.contains("\"event_action\":\"resolve\"")));
     }
