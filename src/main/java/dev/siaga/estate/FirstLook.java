@@ -1,6 +1,7 @@
 package dev.siaga.estate;
 
 import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.Quorum;
 import java.time.Duration;
 
 /**
@@ -16,7 +17,7 @@ public final class FirstLook {
     /** Whether the quorum is untried, or the permit or the members haven't been seen yet. */
     public static boolean isAwaited(EstateRuntime estate) {
         return estate.sight().isNew()
-                && (estate.sight().quorum(estate.estate().timing()).untried()
+                && (estate.sight().unreachable().filter(Quorum::untried).isPresent()
                         || !estate.permitSight().known()
                         || estate.evidence() instanceof Evidence.Blind);
     }

@@ -221,10 +221,16 @@ public final class QuorumSight {
         return writes.tookSince(nanos);
     }
 
-    synchronized Quorum quorum(Timing timing) {
+    /** Why nobody can be elected; empty while the quorum answers and takes writes. */
+    synchronized Optional<Quorum.Unreachable> unreachable() {
         boolean untried = firstQuestions > 0 && isNew();
-        return silence.<Quorum>map(why -> new Quorum.Unreachable(why, since(lostAt), untried))
-                .or(() -> writes.refusal(isNew()))
+        return silence.map(why -> new Quorum.Unreachable(why, since(lostAt), untried))
+                .or(() -> writes.refusal(isNew()));
+    }
+
+    synchronized Quorum quorum(Timing timing) {
+        return unreachable()
+                .map(Quorum.class::cast)
                 .orElseGet(() -> new Quorum.Reachable(
                         reading.holder(),
                         reading.epoch(),

@@ -237,6 +237,10 @@ public record EpochRecord(
         return Math.min(shortReigns, shortReignsAt(nextWon, timing));
     }
 
+    EpochRecord flooredAtMost(Lsn most) {
+        return renewed(timeline, position, floorFor(most), fenceGrace, lease, lineage);
+    }
+
     /** Whether the estate goes on from this record in that epoch; one that is adopted anew, or whose epochs were forgotten, begins again. */
     public boolean leadsTo(long next) {
         return !retired && epoch >= next - 1;

@@ -23,7 +23,7 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
     public static List<Forecast> of(Snapshot s) {
         return s.quorum() instanceof Quorum.Reachable q && q.epoch().isPresent()
                 ? s.estate().cities().stream()
-                        .map(lost -> without(lost, s, q, q.epoch().get()))
+                        .map(lost -> without(lost, s, q, q.epochForReports().orElseThrow()))
                         .toList()
                 : List.of();
     }

@@ -54,19 +54,18 @@ public sealed interface Quorum {
         }
 
         /**
-         * Whether a city's beacon shows it further behind than the recovery point. A replica of the holder that has just started knows of no earlier
-         * position, and so gives the present one as the floor: no beacon can show that one yet.
+         * The record by which reports are judged while its holder lives; no failover goes by it. A replica of the holder that has just started knows of
+         * no earlier position, and so gives the present one as the floor: no report can show that one yet.
          */
-        boolean late(Beacon beacon) {
-            return epoch.filter(record -> beacon.position().compareTo(record.floor()) < 0)
-                            .isPresent()
-                    && reportable
-                            .filter(position -> beacon.position().compareTo(position) >= 0)
-                            .isEmpty();
+        Optional<EpochRecord> epochForReports() {
+            return epoch.map(record -> reportable
+                    .filter(_ -> holder.isPresent())
+                    .map(record::flooredAtMost)
+                    .orElse(record));
         }
 
         /** Whether the holder says that it accepts writes. */
-        boolean holderWrites() {
+        public boolean holderWrites() {
             return holdersRole().filter(Beacon.Role.PRIMARY::equals).isPresent();
         }
 

@@ -57,7 +57,7 @@ public final class Readers {
         if (!(s.quorum() instanceof Quorum.Reachable q) || q.holder().isEmpty()) {
             return true;
         }
-        return q.epoch()
+        return q.epochForReports()
                 .filter(e -> position.compareTo(e.floor()) < 0
                         || s.estate().recoveryPointBytes().stream()
                                 .anyMatch(most -> e.position().aheadOf(position) > most))

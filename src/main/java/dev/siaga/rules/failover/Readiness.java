@@ -89,13 +89,14 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
         if (q.holder().isEmpty() || q.epoch().isEmpty()) {
             return;
         }
-        EpochRecord epoch = q.epoch().get();
+        EpochRecord epoch = q.epochForReports().orElseThrow();
         List<City> standbys = s.estate().cities().stream()
                 .filter(city -> !city.equals(epoch.city()))
                 .filter(city -> q.beacons().containsKey(city))
                 .toList();
-        List<City> late =
-                standbys.stream().filter(city -> q.late(q.beacons().get(city))).toList();
+        List<City> late = standbys.stream()
+                .filter(city -> q.beacons().get(city).position().compareTo(epoch.floor()) < 0)
+                .toList();
         if (!late.isEmpty() && late.size() == standbys.size()) {
             two.add("no standby city is within the recovery point");
         } else {
