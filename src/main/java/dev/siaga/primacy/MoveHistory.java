@@ -30,12 +30,11 @@ final class MoveHistory {
                         .toList();
     }
 
-    /** The incident that was declared for a move, by this replica or an earlier one. A quorum that was set back may give an epoch twice. */
+    /** The incident that was declared for a move, by this replica or an earlier one. */
     static Optional<String> incidentOf(Optional<FailoverPolicyStatus> status, Move move) {
         return status.map(FailoverPolicyStatus::history).stream()
                 .flatMap(List::stream)
-                .filter(told -> Long.valueOf(move.epoch()).equals(told.epoch())
-                        && move.startedAt().toString().equals(told.startedAt()))
+                .filter(told -> move.is(told.epoch(), told.startedAt()))
                 .findFirst()
                 .map(FailoverPolicyStatus.Move::incident);
     }

@@ -9,8 +9,10 @@ import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.GivenEstate;
 import dev.siaga.lab.SecretRole;
 import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -163,7 +165,7 @@ public record SampleEstate(KubernetesClient admin, String namespace) {
     /** That city holds that epoch. */
     public void holder(QuorumKeys quorum, long epoch, String city) {
         quorum.put(key().epochKey(), epoch(epoch, city));
-        quorum.put(key().holderKey(), "{\"city\":\"%s\",\"epoch\":%d}".formatted(city, epoch));
+        quorum.put(key().holderKey(), GivenEstate.holder(new City(city), epoch));
     }
 
     static QuorumKeys quorum(EtcdClient etcd) {

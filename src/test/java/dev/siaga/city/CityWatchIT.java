@@ -20,6 +20,7 @@ import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.ServiceSLOSpec;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.SampleEstate;
+import dev.siaga.estate.GivenEstate;
 import dev.siaga.lab.Network;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -275,7 +276,7 @@ class CityWatchIT {
             soon().until(() -> levels(record).size() == 1);
             assertTrue(levels(record).getFirst().contains("\"siagaLevel\":\"Siaga 1\""), levels(record)::toString);
 
-            quorum().put(sample.key().holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+            quorum().put(sample.key().holderKey(), GivenEstate.holder(GivenEstate.BANDUNG, 1));
             soon().until(() -> event("LevelBetter", "From Siaga 1 to Siaga 2, as jakarta sees it"));
             // The Event is written before the status.
             soon().until(() -> "Siaga 2".equals(policy().level()));

@@ -14,6 +14,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.GivenEstate;
 import dev.siaga.fence.Permits;
 import dev.siaga.lab.Network;
 import dev.siaga.lab.Strain;
@@ -151,7 +152,7 @@ class PublicNamesIT {
             return true;
         });
         quorum().put(key.epochKey(), epoch("bandung"));
-        quorum().put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+        quorum().put(key.holderKey(), GivenEstate.holder(GivenEstate.BANDUNG, 1));
         beacon("bandung", "PRIMARY");
         beacon("surabaya", "STANDBY");
         apply(ESTATE);
@@ -170,7 +171,7 @@ class PublicNamesIT {
     void aCityThatCannotWorkWithItsPolicyTakesTheEstatesNamesBack() throws IOException {
         Definitions.install(admin, DEFINITION);
         quorum().put(key.epochKey(), epoch("bandung"));
-        quorum().put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+        quorum().put(key.holderKey(), GivenEstate.holder(GivenEstate.BANDUNG, 1));
         beacon("bandung", "PRIMARY");
         beacon("surabaya", "STANDBY");
         String surabaya = ESTATE.split("---\n")[2];

@@ -11,6 +11,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.GivenEstate;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
@@ -63,7 +64,7 @@ class RoomIT {
         quorum().put(key.epochKey(), """
                 {"epoch":1,"city":"bandung","systemIdentifier":"7","timeline":1,"position":100,"floor":100,\
                 "fenceGraceMillis":32000,"leaseMillis":13000,"since":"2026-11-20T10:00:00Z","retired":false}""");
-        quorum().put(key.holderKey(), "{\"city\":\"bandung\",\"epoch\":1}");
+        quorum().put(key.holderKey(), GivenEstate.holder(GivenEstate.BANDUNG, 1));
         bandung("MAIN");
         apply(manifests("instance"));
         admin.pods().inNamespace(key.namespace()).withName("api-0").editStatus(pod -> {

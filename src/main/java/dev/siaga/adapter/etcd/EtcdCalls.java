@@ -79,7 +79,7 @@ final class EtcdCalls {
                 break;
             }
             Optional<String> shown = login.token();
-            switch (askOne(member, call, deadline)) {
+            switch (askOne(member, call, shown, deadline)) {
                 case Outcome.Done<T>(T value, Revision revision) -> {
                     login.answered(shown, revision);
                     return new QuorumAnswer.Answered<>(value, revision);
@@ -105,7 +105,7 @@ final class EtcdCalls {
         for (URI member : endpoints.all()) {
             answers.put(
                     member,
-                    switch (askOne(member, call, System.nanoTime() + each.toNanos())) {
+                    switch (askOne(member, call, login.token(), System.nanoTime() + each.toNanos())) {
                         case Outcome.Done<T>(T value, Revision revision) ->
                             new QuorumAnswer.Answered<>(value, revision);
                         case Outcome.Refused<T>(String reason) -> new QuorumAnswer.Unavailable<>(reason, false);
@@ -120,8 +120,7 @@ final class EtcdCalls {
         return new QuorumAnswer.Unavailable<>(failures.isEmpty() ? "no time left" : String.join("; ", failures), sent);
     }
 
-    private <T> Outcome<T> askOne(URI member, Call<T> call, long deadline) {
-        Optional<String> token = login.token();
+    private <T> Outcome<T> askOne(URI member, Call<T> call, Optional<String> token, long deadline) {
         Outcome<T> first = send(member, call, token, deadline);
         Outcome<T> result = first instanceof Outcome.Refused<T>(String reason) && Login.isWanted(reason)
                 ? askAsUser(member, call, token, reason, deadline)

@@ -88,8 +88,7 @@ public class FailoverIncidents {
 
     private static boolean among(List<Move> moves, Move move) {
         return moves.stream()
-                .anyMatch(other ->
-                        other.epoch() == move.epoch() && other.startedAt().equals(move.startedAt()));
+                .anyMatch(other -> move.is(other.epoch(), other.startedAt().toString()));
     }
 
     /** What a move means, if it is a failover to this city that ended a moment ago. A planned move is no incident. */

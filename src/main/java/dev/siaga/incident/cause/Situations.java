@@ -29,6 +29,7 @@ record Situations(
         Instant now,
         List<City> cities,
         City primary,
+        boolean primaryRuns,
         Map<City, Beacon> beacons,
         Map<City, CityTraffic> traffic,
         Map<City, CityFindings> findings,
@@ -79,6 +80,7 @@ record Situations(
                 seen.now(),
                 seen.estate().cities(),
                 quorum.holder().map(Quorum.Holder::city).orElse(epoch.city()),
+                quorum.holderWrites(),
                 quorum.beacons(),
                 estate.reading().traffic(),
                 findings,
@@ -104,12 +106,6 @@ record Situations(
 
     List<City> down() {
         return cities.stream().filter(city -> down(city).isPresent()).toList();
-    }
-
-    boolean primaryRuns() {
-        return Optional.ofNullable(beacons.get(primary))
-                .filter(beacon -> beacon.role() == Beacon.Role.PRIMARY)
-                .isPresent();
     }
 
     CityFindings of(City city) {

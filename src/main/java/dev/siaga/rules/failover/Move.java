@@ -37,6 +37,11 @@ public record Move(
         return took().map(time -> time.toMillis() / 1000.0);
     }
 
+    /** Whether this is the move of that epoch which began then, as a status writes it. A quorum that was set back may give an epoch twice. */
+    public boolean is(Long ofEpoch, String began) {
+        return Long.valueOf(epoch).equals(ofEpoch) && startedAt.toString().equals(began);
+    }
+
     public boolean planned() {
         return reason.equals(Reason.SWITCHED_OVER.word());
     }
