@@ -5,8 +5,12 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.quarkus.runtime.ShutdownEvent;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -54,6 +58,7 @@ public class Refusals {
     private final Map<Step, Known> known = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
     private final MultiGauge gauge;
+    private volatile boolean stopping;
 
     @Inject
     public Refusals(MeterRegistry registry) {
@@ -66,6 +71,11 @@ public class Refusals {
                 .description(
                         "how much of what Siaga does for a resource is refused now, by the API server or by a fault")
                 .register(registry);
+    }
+
+    /** Steps that are under way when the operator ends meet closed clients. That is no refusal, and nobody tries again. */
+    void stop(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) ShutdownEvent ignored) {
+        stopping = true;
     }
 
     /** Takes a step. False when it was refused: that is remembered, and whoever takes the step goes on with the next. */
@@ -104,6 +114,9 @@ public class Refusals {
     }
 
     private void remember(Whose whose, Refusal refusal, Throwable fault) {
+        if (stopping) {
+            return;
+        }
         long now = nanoTime.getAsLong();
         Known before = known.get(new Step(whose, refusal.what()));
         Known next = new Known(refusal, before == null ? now : before.since(), now);

@@ -9,6 +9,7 @@ import dev.siaga.operator.Refusals.Whose;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quarkus.runtime.ShutdownEvent;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -95,6 +96,17 @@ class RefusalsTest {
         });
 
         assertEquals(List.of("the decision: java.lang.IllegalStateException: no such city"), told());
+    }
+
+    @Test
+    void whatFailsWhileTheOperatorEndsIsNotTold() {
+        refusals.stop(new ShutdownEvent());
+
+        assertFalse(refusals.guard(ORDERS, "the decision", () -> {
+            throw new IllegalStateException("Client is closed");
+        }));
+
+        assertEquals(List.of(), told());
     }
 
     @Test
