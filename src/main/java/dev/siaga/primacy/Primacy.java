@@ -104,6 +104,7 @@ public class Primacy {
                 return false;
             }
             estate.permitSeen(next);
+            estate.permitSight().renewed();
             estate.reading()
                     .epoch()
                     .filter(e -> e.epoch() == epoch)

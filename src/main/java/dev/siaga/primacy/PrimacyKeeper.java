@@ -82,10 +82,9 @@ public class PrimacyKeeper {
                 permits.protect(stored);
             }
             publish(estate, session);
-        } else if (proveHolding(estate, session, timing)) {
-            if (!inTurn.get(() -> extend(estate, stored, session, timing)) && own.isPresent()) {
-                Permits.Stored changed = read(estate);
-                inTurn.run(() -> extend(estate, changed, session, timing));
+        } else if (proveHolding(estate, stored.permit(), session, timing)) {
+            if (!extend(estate, stored, session, timing) && own.isPresent()) {
+                extend(estate, read(estate), session, timing);
             }
             estate.permitSight().renewed();
         }
@@ -107,10 +106,18 @@ public class PrimacyKeeper {
                 && held(estate).filter(record -> record.epoch() == held.epoch()).isPresent();
     }
 
-    /** Another replica may have renewed a moment ago, so that what was read is old: then once more from a new look. */
-    private boolean proveHolding(EstateRuntime estate, Sessions.Proof session, Timing timing) {
+    /**
+     * What was read may be old: then once more from a new look. Not for a permit that was just written: on a busy operator the look takes seconds, and the
+     * estate would miss the next round, which it needs. A new replica goes on all the same, to show that it can.
+     */
+    private boolean proveHolding(EstateRuntime estate, Permit stored, Sessions.Proof session, Timing timing) {
         if (proveHoldingAsRead(estate, session, timing)) {
             return true;
+        }
+        if (stored instanceof Permit.Primary held
+                && justWritten(held, session, timing)
+                && estate.permitSight().renewedWithin(timing.permit())) {
+            return false;
         }
         reader.catchUp(estate);
         return proveHoldingAsRead(estate, session, timing);
@@ -208,17 +215,26 @@ public class PrimacyKeeper {
                 .isPresent();
     }
 
-    /** False when another replica wrote in between. */
+    /** False when another replica wrote in between. Only who has something to write waits for a turn, and by then the permit may have ended. */
     private boolean extend(EstateRuntime estate, Permits.Stored stored, Sessions.Proof session, Timing timing) {
+        return extension(estate, stored.permit(), session, timing).isEmpty()
+                || inTurn.get(() -> extension(estate, stored.permit(), session, timing)
+                        .map(next -> write(estate, stored, next, session, timing))
+                        .orElse(true));
+    }
+
+    /** Empty when the permit stays as it is. */
+    private static Optional<Permit.Primary> extension(
+            EstateRuntime estate, Permit stored, Sessions.Proof session, Timing timing) {
         Instant until = session.sentAt().plus(timing.permit());
-        if (!(stored.permit() instanceof Permit.Primary held)
+        if (!(stored instanceof Permit.Primary held)
                 || held.endedAt(estate.clock().now())
                 || !held.until().isBefore(until)
                 || estate.reading()
                         .holder()
                         .filter(h -> h.epoch() == held.epoch())
                         .isEmpty()) {
-            return true;
+            return Optional.empty();
         }
         Permit.Primary next = new Permit.Primary(
                 held.epoch(),
@@ -226,9 +242,13 @@ public class PrimacyKeeper {
                 false,
                 Primacy.leader(estate, held.epoch()),
                 held.handing().filter(move -> handsOver(estate, move)));
-        if (justExtended(held, next, timing)) {
-            return true;
-        }
+        boolean same =
+                new Permit.Primary(held.epoch(), until, held.closed(), held.member(), held.handing()).equals(next);
+        return same && justWritten(held, session, timing) ? Optional.empty() : Optional.of(next);
+    }
+
+    private boolean write(
+            EstateRuntime estate, Permits.Stored stored, Permit.Primary next, Sessions.Proof session, Timing timing) {
         Optional<Permits.Stored> now =
                 permits.replaced(estate.key(), estate.self().name(), stored, next, timing.permit());
         if (now.isEmpty()) {
@@ -247,13 +267,13 @@ public class PrimacyKeeper {
         return true;
     }
 
-    /** By another replica, whose next turn comes before this one's: two that write in turns would each have to read what the other wrote. */
-    private static boolean justExtended(Permit.Primary held, Permit.Primary next, Timing timing) {
-        boolean same = new Permit.Primary(held.epoch(), next.until(), held.closed(), held.member(), held.handing())
-                .equals(next);
-        return same
-                && Duration.between(held.until(), next.until())
-                                .compareTo(timing.renewEvery().dividedBy(2))
-                        < 0;
+    /**
+     * As the first one, or by another replica, whose next turn comes before this one's: two that write in turns would each have to read what the other
+     * wrote.
+     */
+    private static boolean justWritten(Permit.Primary held, Sessions.Proof session, Timing timing) {
+        return Duration.between(held.until(), session.sentAt().plus(timing.permit()))
+                        .compareTo(timing.renewEvery().dividedBy(2))
+                < 0;
     }
 }

@@ -12,6 +12,7 @@ import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.TurnedClock;
+import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Permit;
@@ -35,6 +36,8 @@ class PrimacyKeeperTest {
     private Lease inTheApi;
     private int reads;
     private int writes;
+    private boolean readingIsOld;
+    private int looks;
 
     private final TurnedClock clock = new TurnedClock(NOON);
 
@@ -68,8 +71,17 @@ class PrimacyKeeperTest {
         Etcd quorum = (Etcd) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Etcd.class},
-                (_, _, _) -> new QuorumAnswer.Answered<>(new TxnResult(true, List.of()), GivenEstate.revision(1)));
-        return new PrimacyKeeper(quorum, permits, null, new RenewalMetrics(new SimpleMeterRegistry()), new Adoptions());
+                (_, _, _) ->
+                        new QuorumAnswer.Answered<>(new TxnResult(!readingIsOld, List.of()), GivenEstate.revision(1)));
+        QuorumReader reader = new QuorumReader(null, quorum, clock, null) {
+            @Override
+            public void catchUp(EstateRuntime estate) {
+                looks++;
+                readingIsOld = false;
+            }
+        };
+        return new PrimacyKeeper(
+                quorum, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()), new Adoptions());
     }
 
     @BeforeEach
@@ -146,6 +158,29 @@ class PrimacyKeeperTest {
         assertEquals(1, reads);
         assertEquals(2, writes);
         assertEquals(new Permit.Primary(1, clock.now().plusSeconds(6)), permit());
+    }
+
+    @Test
+    void an_old_reading_is_worth_a_new_look_only_when_the_permit_is_due() {
+        renewed(one, jakarta, 2000);
+        readingIsOld = true;
+
+        renewed(one, jakarta, 500);
+        assertEquals(List.of(0, 1), List.of(looks, writes));
+
+        renewed(one, jakarta, 1500);
+        assertEquals(List.of(1, 2), List.of(looks, writes));
+    }
+
+    @Test
+    void a_new_replica_can_take_over_though_the_other_one_always_comes_just_before_it() {
+        var takeover = new Takeover(GivenEstates.only(jakarta), permits);
+        readingIsOld = true;
+
+        renewed(one, jakarta, 500);
+
+        assertEquals(0, writes);
+        assertEquals(Optional.empty(), takeover.awaited());
     }
 
     @Test
