@@ -20,6 +20,7 @@ import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Move;
 import dev.siaga.rules.failover.Reason;
 import dev.siaga.rules.watch.Lag;
+import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +49,10 @@ public class Moves {
         Loss loss = loss(estate, seen, mine, reason);
         MoveDocument move = new MoveDocument(
                 epoch,
-                seen.epoch().map(e -> e.city().name()).orElse(null),
+                seen.epoch()
+                        .map(e -> from(estate.self(), e.city(), seen, epoch, reason)
+                                .name())
+                        .orElse(null),
                 estate.self().name(),
                 reason,
                 lastSign.toString(),
@@ -63,6 +67,18 @@ public class Moves {
                 null,
                 loss instanceof Loss.Unknown unknown ? LossBound.of(unknown) : null);
         return put(estate, move);
+    }
+
+    /**
+     * A quorum that was restored names the holder of its backup. If that city already follows the one that goes on, nothing moves, and it has no loss left to
+     * report.
+     */
+    private static City from(City self, City recorded, QuorumReading seen, long epoch, String reason) {
+        boolean follows = reason.equals(Reason.QUORUM_WIPED.word())
+                && Optional.ofNullable(seen.beacons().get(recorded))
+                        .filter(beacon -> beacon.permitEpoch() >= epoch - 1)
+                        .isPresent();
+        return follows ? self : recorded;
     }
 
     /**

@@ -26,6 +26,7 @@ import dev.siaga.quorum.QuorumDocuments.MoveDocument;
 import dev.siaga.rules.failover.Divergence;
 import dev.siaga.rules.failover.Loss;
 import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.Move;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -146,6 +147,33 @@ class MovesTest {
 
         assertEquals(new Loss.Known(0), planned.parse().loss());
         assertEquals(0, planned.lostBytes());
+    }
+
+    @Test
+    void aRestoredQuorumWhoseHolderHasSinceFollowedThisCityMakesNoFailover() {
+        Move move = afterARestoreToEpoch3(4);
+
+        assertEquals(Optional.of(JAKARTA), move.from());
+        assertEquals(new Loss.Known(0), move.loss());
+    }
+
+    @Test
+    void oneWhoseHolderHasNotRejoinedYetAwaitsItsReport() {
+        Move move = afterARestoreToEpoch3(3);
+
+        assertEquals(Optional.of(GivenEstate.BANDUNG), move.from());
+        assertInstanceOf(Loss.Unknown.class, move.loss());
+    }
+
+    /** Bandung held that epoch, and Jakarta the next, which is forgotten. */
+    private static Move afterARestoreToEpoch3(long permitOfBandung) {
+        EstateRuntime estate = heard(Map.of(
+                "epoch", GivenEstate.epoch(GivenEstate.BANDUNG, 3).replace("\"position\":100", "\"position\":0"),
+                "cities/bandung",
+                        GivenEstate.beacon(GivenEstate.BANDUNG, "STANDBY", 100)
+                                .replace("}", ",\"permitEpoch\":%d}".formatted(permitOfBandung))));
+        return written(Moves.opening(estate, estate.reading(), 5, "QuorumWiped"))
+                .parse();
     }
 
     @Test

@@ -137,6 +137,8 @@ class QuorumFaultIT extends FaultScenario {
         lab().quorum().restore(snapshot);
 
         goesOn(holder, epoch, restored);
+        assertEquals(
+                holder.name(), status(holder).orElseThrow().history().getFirst().from(), "it is told as a failover");
         running().policies().change("{\"spec\": {\"switchover\": null}}");
         tell("quorum-restored epochs=" + (running().policies().epoch() - epochBefore()));
     }
