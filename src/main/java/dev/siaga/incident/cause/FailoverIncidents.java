@@ -137,6 +137,10 @@ public class FailoverIncidents {
                     case Loss.Known(long bytes) ->
                         "%s came back with %d bytes of log that it alone had%s; they were given up: %s"
                                 .formatted(from(move), bytes, whose(move), committed(move));
+                    case Loss.Unknown unknown
+                    when unknown.atLeast() == 0 ->
+                        "%s came back, perhaps with log that it alone had%s, %s; any such log was given up: %s"
+                                .formatted(from(move), whose(move), between(unknown), committed(move));
                     case Loss.Unknown unknown ->
                         "%s came back with log that it alone had%s, %s; it was given up: %s"
                                 .formatted(from(move), whose(move), between(unknown), committed(move));
@@ -156,8 +160,11 @@ public class FailoverIncidents {
     }
 
     private static String between(Loss.Unknown unknown) {
-        return "at least %d bytes and at most %d, for its members show only in which segment that ended"
-                .formatted(unknown.atLeast(), unknown.atMost().orElse(unknown.atLeast()));
+        long most = unknown.atMost().orElse(unknown.atLeast());
+        String bounds = unknown.atLeast() == 0
+                ? "at most %d bytes".formatted(most)
+                : "at least %d bytes and at most %d".formatted(unknown.atLeast(), most);
+        return bounds + ", for its members show only in which segment that ended";
     }
 
     private static String summary(Move move, Duration recoveryTime, boolean late) {

@@ -92,6 +92,24 @@ class FailoverIncidentsTest {
     }
 
     @Test
+    void one_whose_log_may_have_ended_at_the_fork_is_not_said_to_have_had_more() {
+        Move move = move(
+                Optional.of(new City("jakarta")),
+                "HolderLost",
+                Optional.of(NOON.plusSeconds(17)),
+                new Loss.Unknown(0, OptionalLong.of(16_533_856L), Optional.empty()),
+                true,
+                Optional.empty());
+
+        String told = observation("bandung", move).orElseThrow();
+
+        assertTrue(
+                told.startsWith(
+                        "jakarta came back, perhaps with log that it alone had, at most 16533856 bytes, for its members"),
+                told);
+    }
+
+    @Test
     void where_moves_are_traced_it_names_the_trace() {
         String trace = "4bf92f3577b34da6a3ce929d0e0e4736";
 
