@@ -4,23 +4,34 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.lab.NewKinds;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.Optional;
 
-/** Changes of the estate's CityClusters, also in a city that has just come back. */
+/** The estate's CityClusters. They can be changed also in a city that has just come back. */
 record CityClusters(Lab lab) {
     /** Changes what one city's cluster holds of a city. */
     void change(City in, City of, String mergePatch) {
-        NewKinds.onceKnown(() -> lab.city(in.name())
-                .client()
-                .resources(CityCluster.class)
-                .inNamespace(Estate.NAMESPACE)
-                .withName(of.name())
-                .patch(PatchContext.of(PatchType.JSON_MERGE), mergePatch));
+        NewKinds.onceKnown(() -> cluster(in, of).patch(PatchContext.of(PatchType.JSON_MERGE), mergePatch));
     }
 
     /** The same in every city, as GitOps does. */
     void change(City of, String mergePatch) {
         lab.everyCity().forEach(in -> change(in, of, mergePatch));
+    }
+
+    /** The slot with which a city is to stream, as it is told itself. */
+    Optional<String> slot(City city) {
+        return Optional.ofNullable(cluster(city, city).get())
+                .map(own -> own.getSpec().streaming().slot());
+    }
+
+    private Resource<CityCluster> cluster(City in, City of) {
+        return lab.city(in.name())
+                .client()
+                .resources(CityCluster.class)
+                .inNamespace(Estate.NAMESPACE)
+                .withName(of.name());
     }
 }

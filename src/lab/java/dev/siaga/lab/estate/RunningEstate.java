@@ -10,6 +10,7 @@ import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.client.Journal;
 import dev.siaga.lab.maker.Maker;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -186,8 +187,24 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     /** The primary city when it is whole, every other city with power streams from it and all agree on it. */
     public Optional<City> settled() {
         return estate.primary()
-                .map(DatabaseMember::city)
-                .filter(city -> policies.isSettled(city) && estate.isStreaming(city));
+                .filter(primary ->
+                        policies.isSettled(primary.city()) && estate.isStreaming(primary.city()) && slotsInUse(primary))
+                .map(DatabaseMember::city);
+    }
+
+    /** A city that returns streams without its slot until a member leads there. Taking it again breaks the stream for a moment. */
+    private boolean slotsInUse(DatabaseMember primary) {
+        try {
+            var active = Superuser.ask(
+                    primary,
+                    "SELECT array_to_string(ARRAY(SELECT slot_name FROM pg_replication_slots WHERE active), ' ')");
+            return lab.powered().stream()
+                    .filter(city -> !city.equals(primary.city()))
+                    .flatMap(city -> new CityClusters(lab).slot(city).stream())
+                    .allMatch(List.of(active.split(" "))::contains);
+        } catch (SQLException | KubernetesClientException _) {
+            return false;
+        }
     }
 
     /** Waits until a city is primary, all the others stream from it and every city knows. */
