@@ -29,6 +29,8 @@ public class FailoverIncidents {
     /** A policy that was applied anew has no status, and so no record of incidents that were closed and removed long ago. */
     private static final Duration NEWS = Duration.ofHours(1);
 
+    private static final String INEXACT = "for its members show only in which segment that ended";
+
     private final CauseReporter reporter;
     private final Map<EstateKey, List<Move>> known = new ConcurrentHashMap<>();
 
@@ -139,11 +141,17 @@ public class FailoverIncidents {
                                 .formatted(from(move), bytes, whose(move), committed(move));
                     case Loss.Unknown unknown
                     when unknown.atLeast() == 0 ->
-                        "%s came back, perhaps with log that it alone had%s, %s; any such log was given up: %s"
-                                .formatted(from(move), whose(move), between(unknown), committed(move));
+                        "%s came back, perhaps with log that it alone had%s, at most %d bytes, %s; any such log was given up: %s"
+                                .formatted(from(move), whose(move), most(unknown), INEXACT, committed(move));
                     case Loss.Unknown unknown ->
-                        "%s came back with log that it alone had%s, %s; it was given up: %s"
-                                .formatted(from(move), whose(move), between(unknown), committed(move));
+                        "%s came back with log that it alone had%s, at least %d bytes and at most %d, %s; it was given up: %s"
+                                .formatted(
+                                        from(move),
+                                        whose(move),
+                                        unknown.atLeast(),
+                                        most(unknown),
+                                        INEXACT,
+                                        committed(move));
                 });
     }
 
@@ -159,12 +167,8 @@ public class FailoverIncidents {
         return "what it committed after %s until %s, by its own clock".formatted(from, until);
     }
 
-    private static String between(Loss.Unknown unknown) {
-        long most = unknown.atMost().orElse(unknown.atLeast());
-        String bounds = unknown.atLeast() == 0
-                ? "at most %d bytes".formatted(most)
-                : "at least %d bytes and at most %d".formatted(unknown.atLeast(), most);
-        return bounds + ", for its members show only in which segment that ended";
+    private static long most(Loss.Unknown unknown) {
+        return unknown.atMost().orElse(unknown.atLeast());
     }
 
     private static String summary(Move move, Duration recoveryTime, boolean late) {

@@ -21,9 +21,9 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
 
     /** One for each city, in policy order; empty while the quorum can't be asked or nobody has held primacy yet. */
     public static List<Forecast> of(Snapshot s) {
-        return s.quorum() instanceof Quorum.Reachable q && q.epoch().isPresent()
-                ? s.estate().cities().stream()
-                        .map(lost -> without(lost, s, q, q.epochForReports().orElseThrow()))
+        return s.quorum() instanceof Quorum.Reachable q
+                ? q.epochForReports().stream()
+                        .flatMap(last -> s.estate().cities().stream().map(lost -> without(lost, s, q, last)))
                         .toList()
                 : List.of();
     }
