@@ -203,6 +203,14 @@ class SituationsTest {
     }
 
     @Test
+    void whileNobodyHoldsPrimacyNoStandbyIsBehindWhateverTheLastHolderSaid() {
+        documents.remove("holder");
+        hear(BANDUNG, "STANDBY", 2, "\"streaming\":false");
+
+        assertInstanceOf(Row.Open.class, rows().get("lag/orders/bandung"));
+    }
+
+    @Test
     void withoutAQuorumOrBeforeAdoptionNothingIsKnown() {
         documents.remove("epoch");
         documents.remove("cities/bandung");
