@@ -690,7 +690,7 @@ spec:
                     description: "The act: Hold, AwaitFence, Contend, Promote, Serve,\
                       \ CloseWrites, OpenWrites, Demote, Note, CallOff, StepDown,\
                       \ Expel, Release, Follow, Reclone, MarkStandby, CloneAnew, AwaitReceipts,\
-                      \ WriteReceipts, StopReceiving, TellSeal or NameLeader."
+                      \ WriteReceipts, StopReceiving, TellSeal, NameLeader or Reinitialize."
                     type: "string"
                   message:
                     description: "A sentence for a human: what happened, why, and\

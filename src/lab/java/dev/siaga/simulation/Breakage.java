@@ -186,6 +186,7 @@ final class Breakage {
                 estate.slowness = world.between(given / 2, given * 2);
                 yield Optional.of(world.chance(0.5) ? NOTHING : () -> estate.slowness = 0);
             }
+            case LOG_SPOILT -> spoilt(member);
             case REPLAY_HELD -> Optional.of(leads.heldBack(city));
             case SWITCHOVER,
                     STALE_MANIFEST,
@@ -196,6 +197,22 @@ final class Breakage {
                     UNSOUND_EDIT,
                     UNDUE_PROMOTION -> human.does(fault, city);
         };
+    }
+
+    /** A move leaves a standby with a log on which it doesn't start. */
+    private Optional<Runnable> spoilt(Member member) {
+        // Where commits wait, Siaga rightly waits for good for a member that may have acknowledged writes alone.
+        boolean awaited = estate.scenario.commits().synchronous()
+                && (member.city.kube.lock().leader().equals(member.name)
+                        || estate.witness.accepting().isEmpty());
+        boolean moved = estate.witness.wins.values().stream()
+                .anyMatch(win -> win.epoch() > 1 && world.now() - win.at() < 30 * World.S);
+        if (awaited || !moved || member.database.state != State.RECOVERY) {
+            return Optional.empty();
+        }
+        member.database.spoilt = true;
+        member.database.crash();
+        return Optional.of(NOTHING);
     }
 
     private Optional<Runnable> powerCut(SimCity city) {

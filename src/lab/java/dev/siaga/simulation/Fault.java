@@ -49,7 +49,8 @@ enum Fault {
     STALE_LEADER,
     SLOW_DATABASES,
     REPLAY_HELD,
-    ETCD_FULL;
+    ETCD_FULL,
+    LOG_SPOILT;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = before(STALE_LEADER);

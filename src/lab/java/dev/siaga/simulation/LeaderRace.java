@@ -48,4 +48,17 @@ record LeaderRace(Member member) {
     private static boolean streams(Postgres database) {
         return database.streaming && database.source instanceof Source.Remote;
     }
+
+    /** A leader that has tried to start its spoilt database gives the lock up. */
+    boolean resigns(View view) {
+        boolean failed = member.database.spoilt && member.patroni.noticedCrash && member.database.state == State.DOWN;
+        if (failed) {
+            SimKube kube = member.city.kube;
+            kube.patronis(
+                    () -> kube.write(
+                            new SimKube.Lock("", World.BEGAN, 0), view.lock().version()),
+                    World.S);
+        }
+        return failed;
+    }
 }

@@ -85,7 +85,9 @@ enum Mutant {
     /** Another member of the primary's city may be promoted, whatever it lacks. Random faults hardly ever show it: LaggingMemberTest does. */
     ANY_MEMBER_LEADS,
     /** A standby city in which Patroni chooses nobody is left to itself. */
-    NO_LEADER_NAMED;
+    NO_LEADER_NAMED,
+    /** A member that doesn't start after a move is left to Patroni. */
+    NO_MEMBER_CLONED;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);
@@ -206,7 +208,8 @@ enum Mutant {
                 s.lastHolder(),
                 s.lastPrimary(),
                 s.slot(),
-                s.streams());
+                s.streams(),
+                s.starts());
     }
 
     FailoverDecision decides(Snapshot s, FailoverDecision d) {

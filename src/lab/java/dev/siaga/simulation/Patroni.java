@@ -139,7 +139,7 @@ final class Patroni {
         if (database.log == null) {
             leads(false);
             bootstrap(view);
-        } else if (!unlocked && view.lock().leader().equals(member.name)) {
+        } else if (!unlocked && view.lock().leader().equals(member.name) && !race.resigns(view)) {
             lead(view);
         } else {
             leads(false);

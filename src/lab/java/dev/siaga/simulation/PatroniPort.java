@@ -182,6 +182,24 @@ final class PatroniPort extends PatroniClient {
         return new PatroniAnswer.Unreachable<>("no answer", asked.isPresent());
     }
 
+    @Override
+    public PatroniAnswer<Boolean> reinitialize(PatroniMember member) {
+        Optional<Member> asked = asked(member);
+        Optional<String> leader =
+                asked.flatMap(_ -> city.kube.patronis(() -> city.kube.lock().leader(), READ_TIMEOUT));
+        if (leader.isEmpty()) {
+            return new PatroniAnswer.Unreachable<>("no answer", asked.isPresent());
+        }
+        if (leader.get().isEmpty() || leader.get().equals(asked.get().name)) {
+            return new PatroniAnswer.Refused<>(503, "it leads, or nobody does");
+        }
+        if (!city.estate.mutant.is(Mutant.NO_MEMBER_CLONED)) {
+            world().trace(() -> asked.get().name + " is cloned again");
+            asked.get().wipe();
+        }
+        return new PatroniAnswer.Answered<>(true);
+    }
+
     private Config changed(Config config, ConfigPatch patch) {
         return switch (patch) {
             case ConfigPatch.Promote _ -> config.following(-1);

@@ -63,6 +63,9 @@ final class Postgres {
     /** It has streamed another log over its own, which can't be told any more: its data must be made anew. */
     boolean mixed;
 
+    /** Each start on this data fails. */
+    boolean spoilt;
+
     boolean rewinding;
     final Commits commits = new Commits(this);
     private int incarnation;
@@ -140,7 +143,9 @@ final class Postgres {
         commits.await(member.patroni.awaited());
         become(State.STARTING);
         later(member.estate.slowness / 2 + world().between(150 * World.MS, 1500 * World.MS), () -> {
-            if (diskFull) {
+            // In a city without another member to clone, a human mends it.
+            spoilt &= member.city.members.stream().anyMatch(m -> m.database.log != null && !m.database.spoilt);
+            if (diskFull || spoilt) {
                 crash();
                 return;
             }

@@ -74,6 +74,7 @@ final class Replication {
         from.ifPresent(sender -> {
             empty.log = sender.sent;
             empty.mixed = sender.mixed;
+            empty.spoilt = false;
             empty.dataSince = estate.world.now();
             empty.follow(source);
             empty.start(false);

@@ -39,7 +39,7 @@ final class Witness implements SimEtcd.Witness {
 
     private final SimEstate estate;
     private final List<Member> accepting = new ArrayList<>();
-    private final Map<Long, Win> wins = new HashMap<>();
+    final Map<Long, Win> wins = new HashMap<>();
     private final Map<Class<?>, EnumSet<Reason>> decisions = new HashMap<>();
     private final PermitWitness permits;
     private Optional<Quorum.Holder> holder = Optional.empty();

@@ -44,11 +44,13 @@ public final class CitySight {
     private final AtomicLong begun = new AtomicLong();
     private final AtomicLong shown = new AtomicLong();
     private final ChangeSight changes;
+    private final StartSight starts;
     private final Haste haste;
 
     CitySight(OperatorClock clock) {
         this.clock = clock;
         this.changes = new ChangeSight(clock);
+        this.starts = new StartSight(clock);
         long started = clock.nanoTime();
         this.primarySeenAt = started;
         this.lookedAt = started - LONG_AGO.toNanos();
@@ -63,6 +65,7 @@ public final class CitySight {
     }
 
     void seen(Evidence looked) {
+        starts.seen(looked);
         evidence = looked;
         boolean now = looked.standsBy();
         if (now && !standsBy) {
@@ -78,6 +81,10 @@ public final class CitySight {
                 ? new Evidence.Blind(
                         "the last look is %d s old".formatted(since(lookedAt).toSeconds()))
                 : evidence();
+    }
+
+    public StartSight starts() {
+        return starts;
     }
 
     public ChangeSight changes() {

@@ -175,6 +175,7 @@ public final class EstateRuntime {
         Permit stored = read instanceof Permit.Absent ? before.deleted() : read;
         if (stored.epoch() > before.epoch() && permit.known()) {
             seen.awaitPrimary();
+            seen.starts().turned();
             downtime.begins();
         }
         if (permit.closes(stored)) {
@@ -291,6 +292,7 @@ public final class EstateRuntime {
                 known.holder(),
                 lastReign.primary(permit()),
                 local().slot(),
-                streams.streams(evidence(), holderLost()));
+                streams.streams(evidence(), holderLost()),
+                seen.starts().starts(evidence()));
     }
 }

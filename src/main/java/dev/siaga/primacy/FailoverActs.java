@@ -49,7 +49,7 @@ class FailoverActs {
     private final Adoptions adoptions;
     private final PatroniChanges changes;
     private final StreamEnd streamEnd;
-    private final StandbyLead standbyLead;
+    private final MemberOrders orders;
     private final LockPass lockPass;
     private final PrimaryLabel label;
 
@@ -73,7 +73,7 @@ class FailoverActs {
         this.adoptions = adoptions;
         this.changes = new PatroniChanges(patroni, members, resources);
         this.streamEnd = new StreamEnd(changes, notes);
-        this.standbyLead = new StandbyLead(patroni, members, notes);
+        this.orders = new MemberOrders(patroni, members, notes);
         this.lockPass = new LockPass(notes);
         this.label = new PrimaryLabel(members, changes);
     }
@@ -142,7 +142,8 @@ class FailoverActs {
                         .or(() -> unless(shown(estate), "no look has shown yet that it receives nothing"));
             case FailoverDecision.TellSeal _ ->
                 unless(primacy.tell(estate), "the quorum did not take what this city says");
-            case FailoverDecision.NameLeader n -> standbyLead.name(estate, n.member());
+            case FailoverDecision.NameLeader n -> orders.lead(estate, n.member());
+            case FailoverDecision.Reinitialize r -> orders.reinitialize(estate, r.member());
             case MarkStandby m ->
                 unless(
                         standingBy.markStandby(estate, m.epoch()),

@@ -257,7 +257,8 @@ final class PolicyStatusFactory {
     private static String phase(Snapshot s, FailoverDecision decision) {
         return switch (decision) {
             case FailoverDecision.Serve _, FailoverDecision.CloseWrites _, FailoverDecision.Note _ -> "Primary";
-            case FailoverDecision.OpenWrites _ -> s.permit() instanceof Permit.Primary ? "Primary" : "Standby";
+            case FailoverDecision.OpenWrites _, FailoverDecision.Reinitialize _ ->
+                s.permit() instanceof Permit.Primary ? "Primary" : "Standby";
             case FailoverDecision.StepDown _, FailoverDecision.Expel _, FailoverDecision.Release _ -> "Fencing";
             case FailoverDecision.AwaitFence _ -> "AwaitingFence";
             case FailoverDecision.AwaitReceipts _, FailoverDecision.WriteReceipts _ -> holding(s, decision.reason());

@@ -81,6 +81,7 @@ public final class SynchronousEstate {
                 s.lastHolder(),
                 s.lastPrimary(),
                 s.slot(),
-                streams);
+                streams,
+                s.starts());
     }
 }

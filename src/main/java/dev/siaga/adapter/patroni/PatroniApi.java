@@ -42,4 +42,9 @@ interface PatroniApi {
     @Path("/failover")
     Response failover(
             @Url String member, @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization, JsonNode request);
+
+    @POST
+    @Path("/reinitialize")
+    Response reinitialize(
+            @Url String member, @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization, JsonNode request);
 }

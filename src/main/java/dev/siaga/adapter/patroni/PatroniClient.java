@@ -128,6 +128,15 @@ public class PatroniClient {
         return answer(ask(member, api -> api.failover(address(member), authorization(member), request)), _ -> true);
     }
 
+    /**
+     * Has this member give up its data and clone another one of its cluster, also in the middle of a start. Patroni
+     * answers when that has begun. It refuses it for the leader, and where nobody leads.
+     */
+    public PatroniAnswer<Boolean> reinitialize(PatroniMember member) {
+        ObjectNode request = JsonNodeFactory.instance.objectNode().put("force", true);
+        return answer(ask(member, api -> api.reinitialize(address(member), authorization(member), request)), _ -> true);
+    }
+
     private HttpOutcome ask(PatroniMember member, Function<PatroniApi, Response> call) {
         Duration limit = settings.readTimeout();
         return exchange.perform(

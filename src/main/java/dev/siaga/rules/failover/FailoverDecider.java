@@ -139,6 +139,7 @@ public final class FailoverDecider {
                     .or(() -> record.flatMap(r -> PlannedMove.requested(s, q, r)))
                     .or(() -> record.flatMap(r -> ServicesDown.move(s, q, r)))
                     .or(() -> record.flatMap(r -> Receiving.serving(s, q, r)))
+                    .or(() -> BrokenMember.toClone(s, q))
                     .or(() -> record.map(r -> ServicesDown.serve(s, q, r)))
                     .orElseGet(() -> ServicesDown.serving(h.epoch()));
         }
@@ -246,6 +247,7 @@ public final class FailoverDecider {
                             .or(() -> StandbySlot.change(s, h))
                             .or(() -> Receiving.standingBy(s, q))
                             .or(() -> ServicesDown.leftClosed(s))
+                            .or(() -> BrokenMember.toClone(s, q))
                             .orElseGet(() -> new Hold(
                                     Reason.FOLLOWING, "standby of " + h.city() + ", which holds epoch " + h.epoch()))
                     : new MarkStandby(

@@ -41,6 +41,7 @@ public sealed interface FailoverDecision {
             case StopReceiving _ -> "StopReceiving";
             case TellSeal _ -> "TellSeal";
             case NameLeader _ -> "NameLeader";
+            case Reinitialize _ -> "Reinitialize";
         };
     }
 
@@ -132,6 +133,9 @@ public sealed interface FailoverDecision {
     /** Have this member lead a standby city in which Patroni has chosen nobody. */
     record NameLeader(String member, Reason reason, String message) implements FailoverDecision {}
 
+    /** Have Patroni clone this member again from its city. */
+    record Reinitialize(String member, Reason reason, String message) implements FailoverDecision {}
+
     /** True when the act changes the quorum or the permit, so that the next decision can be made at once from a new look. */
     default boolean readsAnew() {
         return switch (this) {
@@ -144,7 +148,8 @@ public sealed interface FailoverDecision {
                     CloneAnew _,
                     AwaitReceipts _,
                     StopReceiving _,
-                    NameLeader _ -> false;
+                    NameLeader _,
+                    Reinitialize _ -> false;
         };
     }
 

@@ -102,13 +102,14 @@ public sealed interface Member {
      */
     record Stopped(String name, String state, Optional<Role> role, boolean writes) implements Member {
         private static final String STOPPED = "stopped";
+        private static final String START_FAILED = "start failed";
 
         public Stopped(String name, String state, Optional<Role> role) {
             this(name, state, role, false);
         }
 
         private static final Set<String> WITHOUT_A_DATABASE = Set.of(
-                "stopped", "crashed", "start failed", "creating replica", "initializing new cluster", "initdb failed");
+                "stopped", "crashed", START_FAILED, "creating replica", "initializing new cluster", "initdb failed");
 
         private static final Set<String> STARTING_SOON =
                 Set.of("starting", "stopped", "stopping", "restarting", "crashed");
@@ -178,6 +179,11 @@ public sealed interface Member {
         PROMOTING,
         STANDBY_LEADER,
         REPLICA
+    }
+
+    /** Whether Patroni's last try to start its database has failed. */
+    default boolean failedToStart() {
+        return this instanceof Stopped s && s.state().equals(Stopped.START_FAILED);
     }
 
     default boolean promoting() {

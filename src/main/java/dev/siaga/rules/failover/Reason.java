@@ -46,6 +46,7 @@ public enum Reason {
     SERVING(Event.NORMAL, Holding.STILL, Standstill.NOTHING),
     SILENT_MEMBERS(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     STALE_VIEW(Event.NORMAL, Holding.STILL, Standstill.WRITES),
+    START_FAILED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     SUPERSEDED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     SWITCHED_OVER(Event.NORMAL, Holding.STILL, Standstill.NOTHING),
     SWITCHING(Event.NORMAL, Holding.SWITCHING, Standstill.NOTHING),

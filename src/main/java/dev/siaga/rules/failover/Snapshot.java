@@ -25,11 +25,12 @@ public record Snapshot(
         Optional<City> lastHolder,
         Optional<LastPrimary> lastPrimary,
         Optional<String> slot,
-        Streams streams) {
+        Streams streams,
+        Starts starts) {
     /** More than a promotion takes. Whoever needs longer is heard of in its turn. */
     private static final Duration PROMOTION = Duration.ofSeconds(10);
 
-    /** Of a replica that knows nothing of streams. */
+    /** Of a replica that knows nothing of streams and starts. */
     public Snapshot(
             City self,
             Estate estate,
@@ -54,7 +55,8 @@ public record Snapshot(
                 lastHolder,
                 lastPrimary,
                 slot,
-                Streams.UNKNOWN);
+                Streams.UNKNOWN,
+                Starts.UNKNOWN);
     }
 
     /**

@@ -92,6 +92,14 @@ class PatroniClientTest {
         assertEquals(List.of("POST /failover Basic c2lhZ2E6czNjcmV0Og== {\"candidate\":\"db-1\"}"), member.requests());
     }
 
+    @Test
+    void aMemberIsClonedAgainWhateverItIsBusyWith() {
+        RecordingMember member = member(200, "reinitialize started");
+
+        assertEquals(new Answered<>(true), client.reinitialize(member.with(ORDERS)));
+        assertEquals(List.of("POST /reinitialize Basic c2lhZ2E6czNjcmV0Og== {\"force\":true}"), member.requests());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {400, 401, 403, 404, 412, 500, 502, 503})
     void aNoIsRefusedWithItsReason(int code) {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
+import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
-/** A database that is alive but can't go on: its clients take all of it, a reader won't let it stop, its disk is full. */
+/** A database that is alive but can't go on: its clients take all of it, a reader won't let it stop, its disk is full, its data is spoilt. */
 @Tag("slow")
 class DatabaseFaultIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
@@ -77,13 +79,38 @@ class DatabaseFaultIT extends FaultScenario {
         giveUpSoon();
         City primary;
         try (var _ = keepDiskFull()) {
-            faultBegins();
-            useUpLog(running().estate().primary().orElseThrow());
+            running().until("the city to give up", PATIENCE, () -> {
+                // A crash frees some room, and PostgreSQL may be back before the neighbour has taken it.
+                running()
+                        .estate()
+                        .primary()
+                        .filter(leader -> leader.city().equals(old()))
+                        .ifPresent(this::useUpLog);
+                return announces(old(), "DatabaseDown");
+            });
             primary = takenOver("disk-full");
-            assertTrue(announces(old(), "DatabaseDown"), "told why");
         }
         lab().freeDisk(old().name());
         assertEquals(primary, running().settle());
+    }
+
+    @Test
+    @Order(4)
+    @Fault("start-fails")
+    void members_that_do_not_start_after_a_move_are_cloned_again_and_nothing_else_moves() throws Exception {
+        var to = others().getFirst();
+        for (City city : others()) {
+            spoilReplica(city);
+        }
+
+        patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"start-fails\"}}".formatted(to));
+
+        running().awaitWhole(to, RTO.plus(PATIENCE));
+        others().forEach(city -> assertTrue(announces(city, "StartFailed"), city + " told why"));
+        assertEquals(1, moves());
+        assertEquals(List.of(), lost());
+        tell("start-fails");
+        patchPolicy("{\"switchover\": null}");
     }
 
     private void takeEveryConnection(List<Connection> taken) {
@@ -134,17 +161,30 @@ class DatabaseFaultIT extends FaultScenario {
         return filler;
     }
 
-    /** Begins new log files until there is no room for one, and PostgreSQL ends. */
+    /** Begins new log files. When there is no room for one, PostgreSQL ends. */
     private void useUpLog(DatabaseMember leader) {
-        running().until("PostgreSQL of " + leader.pod() + " to end", PATIENCE, () -> {
-            try {
-                for (int files = 0; files < 20; files++) {
-                    Superuser.ask(leader, "SELECT pg_switch_wal() FROM pg_create_restore_point('full')");
-                }
-                return false;
-            } catch (SQLException e) {
-                return !leader.status().isPrimary();
+        faultBegins();
+        try {
+            for (int files = 0; files < 20; files++) {
+                Superuser.ask(leader, "SELECT pg_switch_wal() FROM pg_create_restore_point('full')");
             }
-        });
+        } catch (SQLException _) {
+            // it has ended
+        }
+    }
+
+    /** PostgreSQL doesn't start without this folder, which is empty. */
+    private void spoilReplica(City city) throws IOException {
+        var replica = running().estate().members(city).stream()
+                .filter(member -> member.status().role().equals("replica"))
+                .findFirst()
+                .orElseThrow();
+        Files.delete(Divergence.dataFolder(running(), replica).resolve("pg_twophase"));
+        lab().killPod(city.name(), Estate.NAMESPACE, replica.pod());
+        running()
+                .until(
+                        replica.pod() + " to fail",
+                        PATIENCE,
+                        () -> replica.status().state().equals("start failed"));
     }
 }

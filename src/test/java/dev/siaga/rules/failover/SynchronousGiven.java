@@ -121,6 +121,7 @@ final class SynchronousGiven {
                 s.lastHolder(),
                 s.lastPrimary(),
                 s.slot(),
-                silentAsSeen(s, streams));
+                silentAsSeen(s, streams),
+                s.starts());
     }
 }

@@ -10,13 +10,15 @@ import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Has Patroni make a member the leader of a standby city. Answers what stood in the way. */
-record StandbyLead(PatroniClient patroni, PatroniMembers members, PatroniNotes notes) {
+/** What Patroni is told to do with one member. Each order answers what stood in the way. */
+record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniNotes notes) {
     /** So many loops Patroni has for choosing by itself. */
     private static final int LOOPS = 2;
 
-    Optional<String> name(EstateRuntime estate, String name) {
+    /** Makes it the leader of a standby city. */
+    Optional<String> lead(EstateRuntime estate, String name) {
         Timing.PatroniTiming timing = estate.evidence()
                 .settings()
                 .map(Evidence.Settings::timing)
@@ -25,14 +27,31 @@ record StandbyLead(PatroniClient patroni, PatroniMembers members, PatroniNotes n
         if (!notes.unlocked(estate.local(), timing.ttl(), loops, estate.clock().now())) {
             return Optional.of("Patroni may still choose by itself");
         }
-        Optional<PatroniMember> member = members.member(estate.local(), name);
-        return member.isEmpty() ? Optional.of(name + " is gone") : ask(member.get(), name);
+        return order(estate, name, member -> switch (patroni.lead(member, name)) {
+            case PatroniAnswer.Unreachable<Boolean>(String _, boolean sent)
+            when sent -> new PatroniAnswer.Answered<>(true);
+            case PatroniAnswer<Boolean> answer -> answer;
+        });
     }
 
-    private Optional<String> ask(PatroniMember member, String name) {
-        return switch (patroni.lead(member, name)) {
+    /** Has it cloned again. */
+    Optional<String> reinitialize(EstateRuntime estate, String name) {
+        Optional<String> obstacle = order(estate, name, patroni::reinitialize);
+        if (obstacle.isEmpty()) {
+            estate.looks().starts().cloned(name);
+        }
+        return obstacle;
+    }
+
+    private Optional<String> order(
+            EstateRuntime estate, String name, Function<PatroniMember, PatroniAnswer<Boolean>> order) {
+        Optional<PatroniMember> member = members.member(estate.local(), name);
+        return member.isEmpty() ? Optional.of(name + " is gone") : obstacle(order.apply(member.get()));
+    }
+
+    private static Optional<String> obstacle(PatroniAnswer<Boolean> answer) {
+        return switch (answer) {
             case PatroniAnswer.Answered<Boolean> _ -> Optional.empty();
-            case PatroniAnswer.Unreachable<Boolean>(String _, boolean sent) when sent -> Optional.empty();
             case PatroniAnswer.Unreachable<Boolean> u -> Optional.of(u.reason());
             case PatroniAnswer.Refused<Boolean> r ->
                 Optional.of("it answers %d: %s".formatted(r.status(), r.message()));

@@ -1,0 +1,68 @@
+package dev.siaga.estate;
+
+import dev.siaga.operator.OperatorClock;
+import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.Starts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Which of the city's members Patroni can't start, and since when. */
+public final class StartSight {
+    private final OperatorClock clock;
+    private final Map<String, Instant> ranAt = new HashMap<>();
+    private final Map<String, Long> failingSince = new HashMap<>();
+    private final Set<String> cloned = new HashSet<>();
+    private Optional<Instant> turnedAt = Optional.empty();
+
+    StartSight(OperatorClock clock) {
+        this.clock = clock;
+    }
+
+    /** The city has come to a later epoch. */
+    synchronized void turned() {
+        turnedAt = Optional.of(clock.now());
+        failingSince.clear();
+        cloned.clear();
+    }
+
+    /** Failures count only beside a leader that works: without one Patroni can't rewind, which may be all it takes. */
+    synchronized void seen(Evidence looked) {
+        for (Member member : looked.members()) {
+            if (member instanceof Member.Running) {
+                ranAt.put(member.name(), clock.now());
+                failingSince.remove(member.name());
+            } else if (member.failedToStart()) {
+                failingSince.putIfAbsent(member.name(), clock.nanoTime());
+            }
+        }
+        if (looked.running(Member.Role.PRIMARY).isEmpty() && !looked.streaming().orElse(false)) {
+            failingSince.clear();
+        }
+    }
+
+    /** Once in an epoch is enough: if a new clone doesn't start either, its data isn't the cause. */
+    public synchronized void cloned(String member) {
+        cloned.add(member);
+    }
+
+    /** A member that is starting just now isn't among them: it may be in a long recovery. */
+    synchronized Starts starts(Evidence last) {
+        return new Starts(
+                turnedAt,
+                last.members().stream()
+                        .filter(Member::failedToStart)
+                        .map(Member::name)
+                        .filter(name -> failingSince.containsKey(name) && !cloned.contains(name))
+                        .map(name -> new Starts.Failing(
+                                name,
+                                Duration.ofNanos(clock.nanoTime() - failingSince.get(name)),
+                                Optional.ofNullable(ranAt.get(name))))
+                        .toList());
+    }
+}

@@ -1,0 +1,58 @@
+package dev.siaga.rules.failover;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A move can leave a member with a log on which PostgreSQL doesn't start, such as a part of a timeline that was given
+ * up. Patroni tries for ever, so such a member is cloned again. One that ran well after the move is left alone: the
+ * cause is then likely a wrong setting, which a human mends much sooner than a clone is made.
+ */
+final class BrokenMember {
+    /** An operator that has started since the move doesn't know who ran. So long it blames the move. */
+    private static final Duration LATELY = Duration.ofHours(1);
+
+    private BrokenMember() {}
+
+    static Optional<FailoverDecision> toClone(Snapshot s, Quorum.Reachable q) {
+        if (s.evidence().settings().filter(known -> !known.paused()).isEmpty() || !keptElsewhere(s, q)) {
+            return Optional.empty();
+        }
+        Duration patience = s.estate().timing().recoveryTime();
+        return moved(s, q)
+                .flatMap(moved -> s.starts().failing().stream()
+                        .filter(failing -> failing.time().compareTo(patience) >= 0)
+                        .filter(failing -> failing.ranAt()
+                                .filter(moved.plus(patience)::isBefore)
+                                .isEmpty())
+                        .findFirst()
+                        .map(BrokenMember::reinitialize));
+    }
+
+    /** Beside this city's leader, another city has the data. */
+    private static boolean keptElsewhere(Snapshot s, Quorum.Reachable q) {
+        return q.holds(s.self())
+                ? q.beacons().values().stream()
+                        .anyMatch(b -> b.role() == Beacon.Role.STANDBY
+                                && b.healthy() > 0
+                                && b.permitEpoch() == s.permit().epoch())
+                : q.holderWrites();
+    }
+
+    /** When this city came to the present epoch. The first one began with no move. */
+    private static Optional<Instant> moved(Snapshot s, Quorum.Reachable q) {
+        return q.epoch()
+                .filter(last -> last.epoch() > 1)
+                .flatMap(last -> s.starts()
+                        .turnedAt()
+                        .or(() -> Optional.of(last.since()).filter(s.now().minus(LATELY)::isBefore)));
+    }
+
+    private static FailoverDecision reinitialize(Starts.Failing failing) {
+        return new FailoverDecision.Reinitialize(
+                failing.member(),
+                Reason.START_FAILED,
+                "Patroni can't start %s since the primary moved: having it cloned again".formatted(failing.member()));
+    }
+}

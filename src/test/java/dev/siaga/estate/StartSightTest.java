@@ -1,0 +1,87 @@
+package dev.siaga.estate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.siaga.operator.TurnedClock;
+import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.Followers;
+import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.Starts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StartSightTest {
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Member PRIMARY = running("db-0", Member.Role.PRIMARY, false);
+    private static final Member REPLICA = running("db-1", Member.Role.REPLICA, true);
+    private static final Member FAILED = new Member.Stopped("db-1", "start failed", Optional.empty());
+    private static final Member STARTING = new Member.Stopped("db-1", "starting", Optional.empty());
+
+    private final TurnedClock clock = new TurnedClock();
+    private final StartSight sight = new StartSight(clock);
+
+    @Test
+    void failuresCountFromTheFirstThroughEachNewTry() {
+        look(PRIMARY, REPLICA);
+        look(PRIMARY, FAILED);
+
+        assertEquals(List.of(), look(PRIMARY, STARTING), "this try may be a long recovery");
+        assertEquals(
+                List.of(new Starts.Failing("db-1", Duration.ofSeconds(2), Optional.of(Instant.ofEpochSecond(1)))),
+                look(PRIMARY, FAILED));
+    }
+
+    @Test
+    void aStartThatWorkedEndsTheCount() {
+        look(PRIMARY, FAILED);
+        look(PRIMARY, REPLICA);
+
+        assertEquals(Duration.ZERO, look(PRIMARY, FAILED).getFirst().time());
+    }
+
+    @Test
+    void nothingCountsWithoutALeaderThatWorks() {
+        Member streaming = running("db-0", Member.Role.STANDBY_LEADER, true);
+        look(streaming, FAILED);
+
+        assertEquals(List.of(), look(running("db-0", Member.Role.STANDBY_LEADER, false), FAILED));
+        assertEquals(List.of(), look(running("db-0", Member.Role.REPLICA, true), FAILED));
+        assertEquals(Duration.ZERO, look(streaming, FAILED).getFirst().time());
+    }
+
+    @Test
+    void aMemberIsClonedOnceInAnEpoch() {
+        look(PRIMARY, FAILED);
+        sight.cloned("db-1");
+        assertEquals(List.of(), look(PRIMARY, FAILED));
+
+        sight.turned();
+
+        assertEquals(Duration.ZERO, look(PRIMARY, FAILED).getFirst().time());
+    }
+
+    private List<Starts.Failing> look(Member... members) {
+        clock.passes(BETWEEN_LOOKS);
+        var looked = new Evidence.Observed(clock.now(), List.of(members), Optional.empty(), Duration.ZERO);
+        sight.seen(looked);
+        return sight.starts(looked).failing();
+    }
+
+    private static Member running(String name, Member.Role role, boolean streaming) {
+        return new Member.Running(
+                name,
+                "10.0.0.1",
+                role,
+                1,
+                Lsn.ZERO,
+                streaming,
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                Followers.UNKNOWN);
+    }
+}

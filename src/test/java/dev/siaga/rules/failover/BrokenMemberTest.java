@@ -1,0 +1,119 @@
+package dev.siaga.rules.failover;
+
+import static dev.siaga.rules.failover.Given.BANDUNG;
+import static dev.siaga.rules.failover.Given.JAKARTA;
+import static dev.siaga.rules.failover.Given.NOW;
+import static dev.siaga.rules.failover.Given.SURABAYA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BrokenMemberTest {
+    private static final Duration RTO = Given.TIMING.recoveryTime();
+    private static final Instant MOVED = NOW.minus(Duration.ofHours(2));
+    private static final Starts BROKEN = starts(Optional.of(MOVED), RTO, Optional.empty());
+
+    @Test
+    void aMemberThatHasNotStartedSinceTheMoveIsClonedInAnyCity() {
+        assertEquals("Reinitialize", action(standby(), BROKEN));
+        assertEquals("Reinitialize", action(primary(), BROKEN));
+    }
+
+    @Test
+    void patroniHasTheRecoveryTimeForStartingIt() {
+        assertEquals("Hold", action(standby(), starts(Optional.of(MOVED), RTO.minusSeconds(1), Optional.empty())));
+    }
+
+    @Test
+    void oneThatRanWellAfterTheMoveIsLeftToAHuman() {
+        Instant settled = MOVED.plus(RTO);
+
+        assertEquals("Reinitialize", action(standby(), starts(Optional.of(MOVED), RTO, Optional.of(settled))));
+        assertEquals("Hold", action(standby(), starts(Optional.of(MOVED), RTO, Optional.of(settled.plusSeconds(1)))));
+    }
+
+    @Test
+    void anOperatorThatStartedSinceBlamesTheMoveForAnHour() {
+        Starts unseen = starts(Optional.empty(), RTO, Optional.empty());
+
+        assertEquals("Reinitialize", action(standby().heldFor(Duration.ofMinutes(59)), unseen));
+        assertEquals("Hold", action(standby().heldFor(Duration.ofMinutes(61)), unseen));
+    }
+
+    @Test
+    void anAdoptionIsNoMove() {
+        assertEquals("Hold", action(Given.in(BANDUNG), BROKEN));
+    }
+
+    @Test
+    void nothingIsDeletedUnlessAnotherCityHasTheData() {
+        assertEquals("Hold", action(standby().beacon(Given.beacon(JAKARTA, Beacon.Role.READ_ONLY, 1000)), BROKEN));
+        assertEquals("Serve", action(primary().without(BANDUNG), BROKEN), "Surabaya is yet to follow");
+    }
+
+    @Test
+    void nothingIsDeletedInADryRunOrWhilePatroniIsPaused() {
+        var paused = new Evidence.Settings(
+                Given.PATRONI,
+                true,
+                false,
+                Given.settings(Optional.of(JAKARTA)).standbyOf(),
+                Duration.ZERO,
+                Optional.empty());
+        var seen = new Evidence.Observed(NOW, Given.standbyOf(JAKARTA).members(), Optional.of(paused), Duration.ZERO);
+
+        assertEquals("Hold", action(standby().evidence(seen), BROKEN));
+        assertEquals("Hold", action(standby().dryRun(), BROKEN));
+    }
+
+    private static Given standby() {
+        return Given.in(SURABAYA).holder(JAKARTA, 2).permit(new Permit.Standby(2));
+    }
+
+    private static Given primary() {
+        var follows = new Beacon(
+                BANDUNG,
+                Beacon.Role.STANDBY,
+                2,
+                2,
+                Optional.of(Given.SYSTEM),
+                2,
+                new Lsn(1000),
+                2,
+                Given.GRACE,
+                0,
+                2,
+                Optional.empty());
+        return Given.in(JAKARTA)
+                .holder(JAKARTA, 2)
+                .permit(new Permit.Primary(2, NOW.plusSeconds(5)))
+                .beacon(follows);
+    }
+
+    private static Starts starts(Optional<Instant> turnedAt, Duration failing, Optional<Instant> ranAt) {
+        return new Starts(turnedAt, List.of(new Starts.Failing("db-2", failing, ranAt)));
+    }
+
+    private static String action(Given given, Starts starts) {
+        Snapshot s = given.snapshot();
+        return FailoverDecider.decide(new Snapshot(
+                        s.self(),
+                        s.estate(),
+                        s.now(),
+                        s.quorum(),
+                        s.permit(),
+                        s.evidence(),
+                        s.unsound(),
+                        s.highestEpoch(),
+                        s.lastHolder(),
+                        s.lastPrimary(),
+                        s.slot(),
+                        s.streams(),
+                        starts))
+                .action();
+    }
+}
