@@ -16,7 +16,9 @@ final class BrokenMember {
     private BrokenMember() {}
 
     static Optional<FailoverDecision> toClone(Snapshot s, Quorum.Reachable q) {
-        if (s.evidence().settings().filter(known -> !known.paused()).isEmpty() || !keptElsewhere(s, q)) {
+        boolean paused = s.estate().paused()
+                || s.evidence().settings().filter(known -> !known.paused()).isEmpty();
+        if (paused || !keptElsewhere(s, q)) {
             return Optional.empty();
         }
         Duration patience = s.estate().timing().recoveryTime();

@@ -56,7 +56,7 @@ class BrokenMemberTest {
     }
 
     @Test
-    void nothingIsDeletedInADryRunOrWhilePatroniIsPaused() {
+    void nothingIsDeletedInADryRunOrAPause() {
         var paused = new Evidence.Settings(
                 Given.PATRONI,
                 true,
@@ -68,6 +68,7 @@ class BrokenMemberTest {
 
         assertEquals("Hold", action(standby().evidence(seen), BROKEN));
         assertEquals("Hold", action(standby().dryRun(), BROKEN));
+        assertEquals("Serve", action(primary().paused(), BROKEN));
     }
 
     private static Given standby() {
