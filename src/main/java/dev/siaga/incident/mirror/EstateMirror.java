@@ -230,7 +230,7 @@ public final class EstateMirror {
         restorable(uid, body);
         copies.remove(uid);
         Origin origin = Origin.of(heads.get(uid).value());
-        recreation.make(estate.key().namespace(), origin, body).ifPresent(name -> locals.expect(uid, name));
+        locals.expect(uid, recreation.make(estate.key().namespace(), origin, body));
     }
 
     private void restorable(String uid, Body body) {

@@ -8,15 +8,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jboss.logging.Logger;
+import java.util.stream.Stream;
 
 /** Makes an incident from the quorum's record, without its course: that the reconciler restores, who alone writes a status. */
 @Singleton
 class Recreation {
-    private static final Logger LOG = Logger.getLogger(Recreation.class);
+    private static final int LONGEST_NAME = 253;
 
     private final KubernetesClient client;
     private final Refusals refusals;
@@ -26,15 +25,28 @@ class Recreation {
         this.refusals = refusals;
     }
 
-    /** Under its name or, when another incident has that, with its home before it. To be called again it does nothing. Answers its name. */
-    Optional<String> make(String namespace, Origin origin, Body body) {
-        for (String name : List.of(origin.name(), origin.home() + "-" + origin.name())) {
-            if (create(incident(namespace, name, origin, body)) || isThere(namespace, name, origin)) {
-                return Optional.of(name);
-            }
-        }
-        LOG.warnf("incident=%s/%s of %s: both names are taken", namespace, origin.name(), origin.home());
-        return Optional.empty();
+    /** Under the first of its {@link #names} that is free. To be called again it does nothing. Answers its name. */
+    String make(String namespace, Origin origin, Body body) {
+        return names(origin)
+                .filter(name -> create(incident(namespace, name, origin, body)) || isThere(namespace, name, origin))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Its own, then with its home before it, then with a number as well. Another incident may have one, and each time
+     * that this one went on in another city it left a copy here.
+     */
+    static Stream<String> names(Origin origin) {
+        return Stream.iterate(0, n -> n + 1).map(n -> switch (n) {
+            case 0 -> origin.name();
+            case 1 -> fitting(origin.home() + "-" + origin.name());
+            default -> fitting(origin.home() + "-" + n + "-" + origin.name());
+        });
+    }
+
+    private static String fitting(String name) {
+        return name.substring(0, Math.min(name.length(), LONGEST_NAME)).replaceFirst("[-.]+$", "");
     }
 
     private static Incident incident(String namespace, String name, Origin origin, Body body) {

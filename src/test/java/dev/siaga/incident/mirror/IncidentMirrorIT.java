@@ -151,7 +151,9 @@ class IncidentMirrorIT {
     }
 
     @Test
-    void what_this_city_keeps_and_has_lost_is_made_anew() {
+    void what_this_city_keeps_and_has_lost_is_made_anew_whichever_names_are_taken() {
+        List.of("api-9", "jakarta-api-9")
+                .forEach(taken -> city.declare(taken, "SEV3", "respondWithin: 1h", "resolveWithin: 1h"));
         city.declare("api-1", "SEV2", "respondWithin: 1h", "resolveWithin: 1h");
         city.write("api-1", "{\"acknowledged\":" + stamp("Budi") + "}");
         soon(() -> assertEquals("Acknowledged", body(uid("api-1")).status().phase()));
@@ -166,10 +168,10 @@ class IncidentMirrorIT {
 
         soon(() -> assertEquals(
                 List.of("Declared", "Acknowledged", "Adopted"),
-                city.kinds("api-9").stream()
+                city.kinds("jakarta-2-api-9").stream()
                         .filter(kind -> !kind.equals("LevelChanged"))
                         .toList()));
-        soon(() -> assertEquals("True Mirrored", city.condition("api-9", "Mirrored")));
+        soon(() -> assertEquals("True Mirrored", city.condition("jakarta-2-api-9", "Mirrored")));
     }
 
     @Test
