@@ -82,24 +82,12 @@ class FailoverIncidentsTest {
                         "jakarta came back with log that it alone had, at least 1032 bytes and at most 16471640, for its members show only in which segment that ended; it was given up: what it committed after an unknown time until an unknown time, by its own clock"),
                 observation(
                         "bandung",
-                        move(
-                                Optional.of(new City("jakarta")),
-                                "HolderLost",
-                                Optional.of(NOON.plusSeconds(17)),
-                                new Loss.Unknown(1032, OptionalLong.of(16_471_640L), Optional.empty()),
-                                true,
-                                Optional.empty())));
+                        returned(new Loss.Unknown(1032, OptionalLong.of(16_471_640L), Optional.empty()), null)));
     }
 
     @Test
     void one_whose_log_may_have_ended_at_the_fork_is_not_said_to_have_had_more() {
-        Move move = move(
-                Optional.of(new City("jakarta")),
-                "HolderLost",
-                Optional.of(NOON.plusSeconds(17)),
-                new Loss.Unknown(0, OptionalLong.of(16_533_856L), Optional.empty()),
-                true,
-                Optional.empty());
+        Move move = returned(new Loss.Unknown(0, OptionalLong.of(16_533_856L), Optional.empty()), null);
 
         String told = observation("bandung", move).orElseThrow();
 
@@ -180,11 +168,15 @@ class FailoverIncidentsTest {
     }
 
     private static Move returned(long bytes, Instant until) {
+        return returned(new Loss.Known(bytes), until);
+    }
+
+    private static Move returned(Loss loss, Instant until) {
         return move(
                 Optional.of(new City("jakarta")),
                 "HolderLost",
                 Optional.of(NOON.plusSeconds(17)),
-                new Loss.Known(bytes),
+                loss,
                 true,
                 Optional.ofNullable(until));
     }
