@@ -33,6 +33,8 @@ class FiveCitiesIT {
     static void up() throws Exception {
         var progress = Progress.printing();
         running = RunningEstate.start(Tools.repository().resolve(Path.of("target/lab/five")), Layout.FIVE, progress);
+        // Five cities keep two processors so busy that the lab's short lease ends without any fault.
+        running.policies().change("{\"spec\": {\"lease\": %s}}".formatted(Policies.LEASE_OF_USERS));
         narrator = new Narrator(running, progress);
     }
 
