@@ -189,27 +189,16 @@ enum Mutant {
     }
 
     private static Snapshot with(Snapshot s, Quorum.Reachable q, EpochRecord record, Quorum.View view) {
-        return new Snapshot(
-                s.self(),
-                s.estate(),
-                s.now(),
-                new Quorum.Reachable(
+        return new Altered(s)
+                .with(new Quorum.Reachable(
                         q.holder(),
                         Optional.of(record),
                         q.beacons(),
                         q.holderGoneFor(),
                         q.lastRenewalSeen(),
                         view,
-                        q.reportable()),
-                s.permit(),
-                s.evidence(),
-                s.unsound(),
-                s.highestEpoch(),
-                s.lastHolder(),
-                s.lastPrimary(),
-                s.slot(),
-                s.streams(),
-                s.starts());
+                        q.reportable()))
+                .snapshot();
     }
 
     FailoverDecision decides(Snapshot s, FailoverDecision d) {

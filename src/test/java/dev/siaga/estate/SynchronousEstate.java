@@ -10,6 +10,7 @@ import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Streams;
+import dev.siaga.simulation.Altered;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,19 +70,9 @@ public final class SynchronousEstate {
                 Evidence.Scripts.NONE,
                 new Evidence.Awaited(names, names.isPresent(), false));
         var streams = new Streams(Map.of(), time, Set.of(), Optional.empty(), time, Optional.empty(), Optional.empty());
-        return new Snapshot(
-                s.self(),
-                s.estate(),
-                s.now(),
-                s.quorum(),
-                s.permit(),
-                new Evidence.Observed(s.now(), List.of(), Optional.of(settings), Duration.ZERO),
-                s.unsound(),
-                s.highestEpoch(),
-                s.lastHolder(),
-                s.lastPrimary(),
-                s.slot(),
-                streams,
-                s.starts());
+        return new Altered(s)
+                .with(new Evidence.Observed(s.now(), List.of(), Optional.of(settings), Duration.ZERO))
+                .with(streams)
+                .snapshot();
     }
 }

@@ -6,6 +6,7 @@ import static dev.siaga.rules.failover.Given.NOW;
 import static dev.siaga.rules.failover.Given.SURABAYA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.simulation.Altered;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -100,21 +101,7 @@ class BrokenMemberTest {
     }
 
     private static String action(Given given, Starts starts) {
-        Snapshot s = given.snapshot();
-        return FailoverDecider.decide(new Snapshot(
-                        s.self(),
-                        s.estate(),
-                        s.now(),
-                        s.quorum(),
-                        s.permit(),
-                        s.evidence(),
-                        s.unsound(),
-                        s.highestEpoch(),
-                        s.lastHolder(),
-                        s.lastPrimary(),
-                        s.slot(),
-                        s.streams(),
-                        starts))
+        return FailoverDecider.decide(new Altered(given.snapshot()).with(starts).snapshot())
                 .action();
     }
 }

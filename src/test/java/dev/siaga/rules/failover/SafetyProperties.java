@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.dice.Dice;
 import dev.siaga.dice.Tries;
 import dev.siaga.rules.words.City;
+import dev.siaga.simulation.Altered;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -224,33 +225,11 @@ class SafetyProperties {
     }
 
     private static Snapshot with(Snapshot s, Quorum quorum) {
-        return new Snapshot(
-                s.self(),
-                s.estate(),
-                s.now(),
-                quorum,
-                s.permit(),
-                s.evidence(),
-                s.unsound(),
-                s.highestEpoch(),
-                s.lastHolder(),
-                s.lastPrimary(),
-                s.slot());
+        return new Altered(s).with(quorum).snapshot();
     }
 
     private static Snapshot seenFrom(Snapshot s, City city) {
-        return new Snapshot(
-                city,
-                s.estate(),
-                s.now(),
-                s.quorum(),
-                s.permit(),
-                s.evidence(),
-                s.unsound(),
-                s.highestEpoch(),
-                s.lastHolder(),
-                s.lastPrimary(),
-                s.slot());
+        return new Altered(s).seenFrom(city).snapshot();
     }
 
     private static Snapshot snapshot(Dice dice) {

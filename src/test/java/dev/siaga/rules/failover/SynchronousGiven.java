@@ -5,6 +5,7 @@ import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.SURABAYA;
 
 import dev.siaga.rules.words.City;
+import dev.siaga.simulation.Altered;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -109,19 +110,6 @@ final class SynchronousGiven {
                 e.onServicesDown(),
                 e.nearest(),
                 commits);
-        return new Snapshot(
-                s.self(),
-                estate,
-                s.now(),
-                s.quorum(),
-                s.permit(),
-                s.evidence(),
-                s.unsound(),
-                s.highestEpoch(),
-                s.lastHolder(),
-                s.lastPrimary(),
-                s.slot(),
-                silentAsSeen(s, streams),
-                s.starts());
+        return new Altered(s).with(estate).with(silentAsSeen(s, streams)).snapshot();
     }
 }

@@ -1,0 +1,77 @@
+package dev.siaga.simulation;
+
+import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.Starts;
+import dev.siaga.rules.failover.Streams;
+import dev.siaga.rules.words.City;
+
+/** A snapshot in which some parts are replaced, and all others stay. */
+public final class Altered {
+    private final Snapshot first;
+    private City self;
+    private Estate estate;
+    private Quorum quorum;
+    private Evidence evidence;
+    private Streams streams;
+    private Starts starts;
+
+    public Altered(Snapshot first) {
+        this.first = first;
+        self = first.self();
+        estate = first.estate();
+        quorum = first.quorum();
+        evidence = first.evidence();
+        streams = first.streams();
+        starts = first.starts();
+    }
+
+    public Altered seenFrom(City city) {
+        self = city;
+        return this;
+    }
+
+    public Altered with(Estate other) {
+        estate = other;
+        return this;
+    }
+
+    public Altered with(Quorum other) {
+        quorum = other;
+        return this;
+    }
+
+    public Altered with(Evidence other) {
+        evidence = other;
+        return this;
+    }
+
+    public Altered with(Streams other) {
+        streams = other;
+        return this;
+    }
+
+    public Altered with(Starts other) {
+        starts = other;
+        return this;
+    }
+
+    public Snapshot snapshot() {
+        return new Snapshot(
+                self,
+                estate,
+                first.now(),
+                quorum,
+                first.permit(),
+                evidence,
+                first.unsound(),
+                first.highestEpoch(),
+                first.lastHolder(),
+                first.lastPrimary(),
+                first.slot(),
+                streams,
+                starts);
+    }
+}
