@@ -10,6 +10,8 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
+import dev.siaga.fence.AdmissionManifest;
+import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.QuorumReader;
@@ -20,6 +22,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,15 +67,17 @@ class PrimacyKeeperTest {
         }
     };
 
+    private final Etcd quorum = (Etcd) Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Etcd.class},
+            (proxy, method, arguments) -> method.isDefault()
+                    ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                    : new QuorumAnswer.Answered<>(new TxnResult(!readingIsOld, List.of()), GivenEstate.revision(1)));
+
     private final EstateRuntime jakarta = GivenEstate.at(clock);
     private final PrimacyKeeper one = keeper();
 
     private PrimacyKeeper keeper() {
-        Etcd quorum = (Etcd) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Etcd.class},
-                (_, _, _) ->
-                        new QuorumAnswer.Answered<>(new TxnResult(!readingIsOld, List.of()), GivenEstate.revision(1)));
         QuorumReader reader = new QuorumReader(null, quorum, clock, null) {
             @Override
             public void catchUp(EstateRuntime estate) {
@@ -170,6 +175,27 @@ class PrimacyKeeperTest {
 
         renewed(one, jakarta, 1500);
         assertEquals(List.of(1, 2), List.of(looks, writes));
+    }
+
+    @Test
+    void the_first_permit_of_an_epoch_counts_as_a_renewal_and_needs_no_new_look() {
+        inTheApi = null;
+        var sessions = new Sessions(quorum, null, clock, "siaga-system") {
+            @Override
+            public Optional<Proof> current(Duration length) {
+                return Optional.of(new Proof(7, clock.now(), clock.nanoTime()));
+            }
+        };
+        var bound = new Guard(null, null, (AdmissionManifest) null) {
+            @Override
+            public void ensureIfDue(EstateRuntime estate) {}
+        };
+        assertTrue(new Primacy(quorum, sessions, permits, bound).permit(jakarta, 1));
+        readingIsOld = true;
+
+        renewed(one, jakarta, 500);
+
+        assertEquals(List.of(0, 1), List.of(looks, writes));
     }
 
     @Test
