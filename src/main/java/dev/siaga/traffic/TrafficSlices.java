@@ -5,6 +5,7 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.NextPrimary;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readers;
 import dev.siaga.rules.failover.Snapshot;
@@ -18,9 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where this city's writers and readers go: the Services {@code <policy>-rw} and {@code <policy>-ro}. While nobody is known to write, both
- * stay as they are: they lead elsewhere after a promotion, never before. Only a primary that is lost and silent is taken out at once, so that
- * clients are refused and try again instead of waiting for an answer that doesn't come.
+ * Where this city's writers and readers go: the Services {@code <policy>-rw} and {@code <policy>-ro}. While nobody is
+ * known to write, both stay as they are, with two exceptions for writers. They are led to the {@link NextPrimary} as
+ * soon as that is known. And a primary that is lost and silent is taken out at once, so that clients are refused and
+ * try again instead of waiting for an answer that doesn't come.
  */
 @Singleton
 public class TrafficSlices {
@@ -39,6 +41,11 @@ public class TrafficSlices {
     /** Makes the slices follow the estate as this city sees it. Answers the city that writers are led to, if any is known to write. */
     public Optional<City> follow(EstateRuntime estate) {
         Snapshot seen = estate.snapshot(Instant.now());
+        List<Address> next = next(estate, seen);
+        if (!next.isEmpty()) {
+            slices.lead(entrance(estate, "rw"), next);
+            return Optional.empty();
+        }
         if (seen.lastHolderSilent() || seen.holderOutOfReach()) {
             slices.leadNowhere(entrance(estate, "rw"));
             return Optional.empty();
@@ -63,9 +70,19 @@ public class TrafficSlices {
                     .flatMap(primary -> at(estate, primary))
                     .toList();
         }
-        return Stream.ofNullable(estate.estate().upstreams().get(city))
-                .map(upstream -> new Address(upstream.host(), upstream.port()))
+        return upstream(estate, city).toList();
+    }
+
+    private List<Address> next(EstateRuntime estate, Snapshot seen) {
+        return Stream.concat(
+                        NextPrimary.here(seen).stream().flatMap(member -> at(estate, member)),
+                        NextPrimary.elsewhere(seen).stream().flatMap(city -> upstream(estate, city)))
                 .toList();
+    }
+
+    private static Stream<Address> upstream(EstateRuntime estate, City city) {
+        return Stream.ofNullable(estate.estate().upstreams().get(city))
+                .map(upstream -> new Address(upstream.host(), upstream.port()));
     }
 
     /** Where a member listens: nowhere once its Pod is another than the one that was seen. */

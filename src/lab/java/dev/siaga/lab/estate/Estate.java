@@ -8,8 +8,10 @@ import dev.siaga.lab.Template;
 import dev.siaga.lab.maker.Maker;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The estate {@code orders}: one Patroni cluster of two members in each city of a lab, the first city's the primary to begin with. Sees every
@@ -112,6 +114,16 @@ public final class Estate extends Databases {
                         .withName(service)
                         .get())
                 .map(found -> found.getSpec().getClusterIP());
+    }
+
+    /** The addresses to which a Service that Siaga keeps in a city leads. */
+    List<String> led(City city, String service) {
+        var slices = lab().city(city.name()).client().discovery().v1().endpointSlices();
+        return Stream.ofNullable(slices.inNamespace(NAMESPACE).withName(service).get())
+                .flatMap(slice -> Stream.ofNullable(slice.getEndpoints()))
+                .flatMap(List::stream)
+                .flatMap(endpoint -> endpoint.getAddresses().stream())
+                .toList();
     }
 
     /** The address at which other cities stream from this one; leads to its primary and to nobody else. */

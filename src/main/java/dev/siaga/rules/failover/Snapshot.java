@@ -1,7 +1,6 @@
 package dev.siaga.rules.failover;
 
 import dev.siaga.rules.words.City;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +26,6 @@ public record Snapshot(
         Optional<String> slot,
         Streams streams,
         Starts starts) {
-    /** More than a promotion takes. Whoever needs longer is heard of in its turn. */
-    private static final Duration PROMOTION = Duration.ofSeconds(10);
-
     /** Of a replica that knows nothing of streams and starts. */
     public Snapshot(
             City self,
@@ -130,19 +126,9 @@ public record Snapshot(
                 && q.epoch().flatMap(EpochRecord::successor).isPresent();
     }
 
-    /** True while another city that has just won doesn't write yet: this one's clients wait to be led there. */
-    private boolean awaitsWriter() {
-        return quorum instanceof Quorum.Reachable q
-                && !q.holds(self)
-                && q.holderLacksPrimary()
-                && q.epoch()
-                        .filter(won -> Duration.between(won.since(), now).compareTo(PROMOTION) < 0)
-                        .isPresent();
-    }
-
     /** Whether the step after this decision is another city's, and is to be seen as soon as it is taken. */
     public boolean awaitsAnother(FailoverDecision decision) {
-        return handedOver() || awaitsWriter() || decision.awaitsAnother();
+        return handedOver() || NextPrimary.elsewhere(this).isPresent() || decision.awaitsAnother();
     }
 
     private static boolean leads(Member.Running member) {

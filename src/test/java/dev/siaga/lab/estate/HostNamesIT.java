@@ -3,13 +3,11 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.City;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +78,10 @@ class HostNamesIT extends FaultScenario {
         running().awaitWrites(others(), PATIENCE);
         assertEquals(
                 List.of(),
-                third.stream().filter(city -> led(city, "orders-ro").isEmpty()).toList(),
+                third.stream()
+                        .filter(city ->
+                                running().estate().led(city, "orders-ro").isEmpty())
+                        .toList(),
                 "readers");
     }
 
@@ -89,23 +90,7 @@ class HostNamesIT extends FaultScenario {
                 .until(
                         "the writers of " + city + " to be led to " + address(primary, number),
                         PATIENCE,
-                        () -> led(city, "orders-rw").equals(List.of(address(primary, number)))));
-    }
-
-    /** Where a Service of a city leads. */
-    private List<String> led(City city, String service) {
-        return Optional.ofNullable(client(city)
-                        .discovery()
-                        .v1()
-                        .endpointSlices()
-                        .inNamespace(Estate.NAMESPACE)
-                        .withName(service)
-                        .get())
-                .map(EndpointSlice::getEndpoints)
-                .stream()
-                .flatMap(List::stream)
-                .flatMap(endpoint -> endpoint.getAddresses().stream())
-                .toList();
+                        () -> running().estate().led(city, "orders-rw").equals(List.of(address(primary, number)))));
     }
 
     /** From now on the names of all cities lead to these addresses, in every city; behind each is the city's primary, if it has it. */

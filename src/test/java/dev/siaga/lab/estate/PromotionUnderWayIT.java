@@ -3,18 +3,23 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.patroni.MemberRecord;
+import dev.siaga.lab.City;
 import dev.siaga.lab.Tools;
+import dev.siaga.lab.maker.Maker;
 import java.net.HttpURLConnection;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A standby is told to become primary while a long read query holds its replay back, and then its city is cut off. Nothing in Patroni stops it:
- * PostgreSQL opens when the query ends. What keeps it from that is the operator, and, when none lives, Patroni's hook.
+ * A standby is told to become primary while a long read query holds its replay back. Nothing in Patroni stops it:
+ * PostgreSQL opens when the query ends. If its city is cut off, the operator keeps it from that, or, when none lives,
+ * Patroni's hook.
  */
 @Tag("slow")
 class PromotionUnderWayIT extends FaultScenario {
@@ -50,6 +55,43 @@ class PromotionUnderWayIT extends FaultScenario {
                 () -> lab().operator(old().name()).kill());
     }
 
+    @Test
+    @Order(3)
+    @Fault("promotion-awaited")
+    void writers_are_led_to_the_winner_before_it_writes_and_their_sessions_outlast_the_promotion() throws Exception {
+        var to = others().getFirst();
+        var primary = running().estate().primary().orElseThrow();
+        var heir = running().estate().members(to).stream()
+                .filter(member -> member.status().role().equals("standby_leader"))
+                .findFirst()
+                .orElseThrow();
+        patchPolicy("{\"databaseDownAfter\": \"60s\"}");
+        try (var reader = holdingReplayBack(primary, heir);
+                var session = reader.createStatement()) {
+            patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"awaited\"}}".formatted(to));
+
+            awaitWritersLed(to, heir.ip());
+            RunningEstate.except(to).forEach(city -> awaitWritersLed(city, Maker.streamIp(to)));
+            assertEquals("t", Superuser.ask(heir, "SELECT pg_is_in_recovery()"));
+
+            reader.setAutoCommit(true); // ends the query, not the session
+            running().awaitWhole(to, PATIENCE);
+            assertEquals(1, session.executeUpdate("INSERT INTO held_back VALUES (1)"));
+            session.execute("ALTER SYSTEM RESET ALL");
+            session.execute("SELECT pg_reload_conf()");
+        }
+        assertEquals(List.of(), lost());
+        tell("promotion-awaited");
+    }
+
+    private void awaitWritersLed(City city, String address) {
+        running()
+                .until(
+                        "the writers of " + city + " to be led to " + address,
+                        PATIENCE,
+                        () -> running().estate().led(city, "orders-rw").equals(List.of(address)));
+    }
+
     private void awaitCovered(String status) {
         running()
                 .until(
@@ -65,7 +107,6 @@ class PromotionUnderWayIT extends FaultScenario {
                 .filter(member -> !member.pod().equals(leader.pod()))
                 .findFirst()
                 .orElseThrow();
-        Superuser.run(leader, "orders", "CREATE TABLE IF NOT EXISTS held_back (id int)");
         try (var _ = holdingReplayBack(leader, standby)) {
             var answer = PatroniRest.switchover(leader, standby.pod());
             assertEquals(HttpURLConnection.HTTP_OK, answer.statusCode(), answer::body);
@@ -93,7 +134,9 @@ class PromotionUnderWayIT extends FaultScenario {
     }
 
     /** A reader that has looked at a table which the primary then empties: the standby's replay waits for it to end. */
-    private static Connection holdingReplayBack(DatabaseMember leader, DatabaseMember standby) throws Exception {
+    private Connection holdingReplayBack(DatabaseMember leader, DatabaseMember standby) throws Exception {
+        Superuser.run(leader, "orders", "CREATE TABLE IF NOT EXISTS held_back (id int)");
+        running().until("the table to reach " + standby.pod(), PATIENCE, () -> hasTable(standby));
         for (var delay : new String[] {"streaming", "archive"}) {
             Superuser.run(standby, "orders", "ALTER SYSTEM SET max_standby_" + delay + "_delay = -1");
         }
@@ -102,6 +145,11 @@ class PromotionUnderWayIT extends FaultScenario {
         reader.createStatement().execute("SELECT * FROM held_back");
         Superuser.run(leader, "orders", "TRUNCATE held_back");
         return reader;
+    }
+
+    private static boolean hasTable(DatabaseMember member) throws SQLException {
+        return Superuser.ask(member, "SELECT to_regclass('held_back') IS NOT NULL")
+                .equals("t");
     }
 
     private boolean told(DatabaseMember member) {
