@@ -116,6 +116,13 @@ public final class Estate extends Databases {
                 .map(found -> found.getSpec().getClusterIP());
     }
 
+    DatabaseMember standbyLeader(City city) {
+        return members(city).stream()
+                .filter(member -> member.status().isStandbyLeader())
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** The addresses to which a Service that Siaga keeps in a city leads. */
     List<String> led(City city, String service) {
         var slices = lab().city(city.name()).client().discovery().v1().endpointSlices();

@@ -194,6 +194,13 @@ abstract class FaultScenario {
         return RunningEstate.except(old);
     }
 
+    void awaitWritersLed(City city, String address) {
+        running.until(
+                "the writers of " + city + " to be led to " + address,
+                PATIENCE,
+                () -> running.estate().led(city, "orders-rw").equals(List.of(address)));
+    }
+
     /** Nobody wins an epoch for a while, whether anybody can write or not. */
     void awaitEpochStaysFor(Duration time) {
         await("the epoch stays")

@@ -86,11 +86,7 @@ class HostNamesIT extends FaultScenario {
     }
 
     private void awaitLedTo(List<City> cities, City primary, int number) {
-        cities.forEach(city -> running()
-                .until(
-                        "the writers of " + city + " to be led to " + address(primary, number),
-                        PATIENCE,
-                        () -> running().estate().led(city, "orders-rw").equals(List.of(address(primary, number)))));
+        cities.forEach(city -> awaitWritersLed(city, address(primary, number)));
     }
 
     /** From now on the names of all cities lead to these addresses, in every city; behind each is the city's primary, if it has it. */

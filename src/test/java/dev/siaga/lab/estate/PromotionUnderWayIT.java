@@ -3,7 +3,6 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.patroni.MemberRecord;
-import dev.siaga.lab.City;
 import dev.siaga.lab.Tools;
 import dev.siaga.lab.maker.Maker;
 import java.net.HttpURLConnection;
@@ -61,10 +60,7 @@ class PromotionUnderWayIT extends FaultScenario {
     void writers_are_led_to_the_winner_before_it_writes_and_their_sessions_outlast_the_promotion() throws Exception {
         var to = others().getFirst();
         var primary = running().estate().primary().orElseThrow();
-        var heir = running().estate().members(to).stream()
-                .filter(member -> member.status().role().equals("standby_leader"))
-                .findFirst()
-                .orElseThrow();
+        var heir = running().estate().standbyLeader(to);
         patchPolicy("{\"databaseDownAfter\": \"60s\"}");
         try (var reader = holdingReplayBack(primary, heir);
                 var session = reader.createStatement()) {
@@ -82,14 +78,6 @@ class PromotionUnderWayIT extends FaultScenario {
         }
         assertEquals(List.of(), lost());
         tell("promotion-awaited");
-    }
-
-    private void awaitWritersLed(City city, String address) {
-        running()
-                .until(
-                        "the writers of " + city + " to be led to " + address,
-                        PATIENCE,
-                        () -> running().estate().led(city, "orders-rw").equals(List.of(address)));
     }
 
     private void awaitCovered(String status) {

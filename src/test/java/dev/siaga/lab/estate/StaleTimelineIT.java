@@ -23,7 +23,7 @@ class StaleTimelineIT extends FaultScenario {
     @Test
     @Fault("new-primary-died-at-once")
     void a_city_whose_patroni_tells_an_old_timeline_is_promoted_on_the_word_of_who_streams_from_it() throws Exception {
-        var leaders = others().stream().map(this::standbyLeader).toList();
+        var leaders = others().stream().map(running().estate()::standbyLeader).toList();
         var before = leaders.getFirst().status().timeline();
         awaitCheckpoint(leaders, before);
         patchPolicy("{\"patroni\": {\"loopWait\": \"6s\"}}");
@@ -52,13 +52,6 @@ class StaleTimelineIT extends FaultScenario {
         running().settle();
         lookEvery(2);
         running().awaitSameRows(PATIENCE);
-    }
-
-    private DatabaseMember standbyLeader(City city) {
-        return running().estate().members(city).stream()
-                .filter(member -> member.status().isStandbyLeader())
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Without a stream Patroni tells the timeline of the last checkpoint: it is the present one where nothing has moved for some minutes. */
