@@ -175,7 +175,7 @@ final class Operator {
             replica.refresh();
             step = step().orElse(step);
         }
-        runtime.looks().decided(step.decision());
+        runtime.looks().decided(step.decision(), step.seen().succeeds());
         runtime.looks().awaitAnother(step.awaitsAnother());
         report(step);
         if (step.decision() instanceof FailoverDecision.AwaitFence await

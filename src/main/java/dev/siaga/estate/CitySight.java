@@ -91,9 +91,13 @@ public final class CitySight {
         return changes;
     }
 
-    /** While something is under way the city is looked at more often, and all of it. */
-    public void decided(FailoverDecision decision) {
-        haste.decided(decision);
+    /**
+     * While something is under way the city is looked at more often, and all of it.
+     *
+     * @param successor of a planned move: it still follows, but must know what it has as soon as the primary stops
+     */
+    public void decided(FailoverDecision decision, boolean successor) {
+        haste.decided(decision, successor);
     }
 
     /** Whether a step may come any moment, so that each look that comes later delays it. */

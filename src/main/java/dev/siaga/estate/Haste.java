@@ -25,8 +25,8 @@ final class Haste {
         this.decidedAt = clock.nanoTime() - longAgo.toNanos();
     }
 
-    void decided(FailoverDecision decision) {
-        if (decision.settled()) {
+    void decided(FailoverDecision decision, boolean successor) {
+        if (decision.settled() && !successor) {
             underWay = Optional.empty();
         } else {
             begins(decision.action() + "/" + decision.reason(), decision.looksElsewhere());

@@ -128,7 +128,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             next.ifPresent(taken::add);
             step = next.orElse(step);
         }
-        estate.get().looks().decided(step.decision());
+        estate.get().looks().decided(step.decision(), step.seen().succeeds());
         estate.get().looks().awaitAnother(step.awaitsAnother());
         Duration again = news.noSoonerThan(step.again(estates.crowd()));
         if (step.betweenLooks(estate.get())) {

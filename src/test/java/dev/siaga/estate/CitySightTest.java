@@ -50,10 +50,10 @@ class CitySightTest {
 
     @Test
     void who_can_only_wait_for_another_city_looks_at_its_own_as_at_rest() {
-        sight.decided(new Hold(Reason.CATCHING_UP, "its own members have to receive the rest"));
+        sight.decided(new Hold(Reason.CATCHING_UP, "its own members have to receive the rest"), false);
         assertTrue(sight.presses());
 
-        sight.decided(new Hold(Reason.AWAITING_NEW_PRIMARY, "another city has won"));
+        sight.decided(new Hold(Reason.AWAITING_NEW_PRIMARY, "another city has won"), false);
         assertFalse(sight.presses());
 
         sight.hurry();
@@ -61,10 +61,21 @@ class CitySightTest {
     }
 
     @Test
+    void the_successor_of_a_planned_move_looks_often_while_it_still_follows() {
+        var follows = new Hold(Reason.FOLLOWING, "the primary hasn't stopped yet");
+
+        sight.decided(follows, true);
+        assertTrue(sight.presses());
+
+        sight.decided(follows, false);
+        assertFalse(sight.presses());
+    }
+
+    @Test
     void who_waits_until_others_are_taken_up_is_looked_at_seldom_and_anew_once_it_is_its_turn() {
         var pace = new CitySight.Pace(Duration.ofMillis(900), Duration.ZERO, Duration.ofSeconds(3));
         sight.seen(new Evidence.Blind("a look just ended"));
-        sight.decided(new Contend(1, Reason.ADOPTED, "nobody holds primacy"));
+        sight.decided(new Contend(1, Reason.ADOPTED, "nobody holds primacy"), false);
         assertFalse(sight.leavesLine(true));
 
         clock.passes(Duration.ofSeconds(2));

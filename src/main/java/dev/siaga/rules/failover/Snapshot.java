@@ -122,8 +122,16 @@ public record Snapshot(
 
     /** True while the holder has handed primacy over and the successor has not taken it: every moment of that is an outage. */
     public boolean handedOver() {
-        return quorum instanceof Quorum.Reachable q
-                && q.epoch().flatMap(EpochRecord::successor).isPresent();
+        return successor().isPresent();
+    }
+
+    /** True while a planned move to this city is under way. */
+    public boolean succeeds() {
+        return successor().filter(self::equals).isPresent();
+    }
+
+    private Optional<City> successor() {
+        return quorum instanceof Quorum.Reachable q ? q.epoch().flatMap(EpochRecord::successor) : Optional.empty();
     }
 
     /** Whether the step after this decision is another city's, and is to be seen as soon as it is taken. */

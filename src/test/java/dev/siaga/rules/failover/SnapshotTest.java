@@ -74,6 +74,13 @@ class SnapshotTest {
     }
 
     @Test
+    void only_the_target_of_a_move_that_is_under_way_succeeds() {
+        assertTrue(in(BANDUNG).handover(BANDUNG, GONE).snapshot().succeeds());
+        assertFalse(in(SURABAYA).handover(BANDUNG, GONE).snapshot().succeeds());
+        assertFalse(in(BANDUNG).handed(BANDUNG, "done").snapshot().succeeds());
+    }
+
+    @Test
     void whose_clients_wait_for_a_city_that_has_just_won_awaits_that_it_writes() {
         var follows = new FailoverDecision.Hold(Reason.FOLLOWING, "");
         Given won = in(BANDUNG).holder(SURABAYA, 2);
