@@ -5,6 +5,7 @@ import dev.siaga.lab.chaos.Wound.Healing;
 import dev.siaga.lab.estate.DatabaseMember;
 import dev.siaga.lab.estate.Estate;
 import dev.siaga.lab.estate.PatroniRest;
+import dev.siaga.lab.estate.Policies;
 import dev.siaga.lab.estate.RunningEstate;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -14,12 +15,11 @@ record HumanEdits(RunningEstate running) {
 
     /** By the policy in every city whose API server answers. */
     void askToMove(City to) {
-        policy("""
-                {"spec": {"switchover": {"to": "%s", "id": "chaos-%d"}}}""".formatted(to, System.currentTimeMillis()), false);
+        policy(Policies.move(to, "chaos-" + System.currentTimeMillis()), false);
     }
 
     void withdrawMove() {
-        policy("{\"spec\": {\"switchover\": null}}", true);
+        policy(Policies.NO_MOVE, true);
     }
 
     private void policy(String change, boolean everywhere) {

@@ -64,8 +64,7 @@ sealed interface BenchContender {
 
         @Override
         public void switchOver(City to) {
-            running.policies().change("""
-                    {"spec": {"switchover": {"to": "%s", "id": "bench-%d"}}}""".formatted(to, System.currentTimeMillis()));
+            running.policies().askToMove(to, "bench-" + System.currentTimeMillis());
         }
 
         @Override

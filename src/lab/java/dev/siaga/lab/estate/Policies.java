@@ -27,6 +27,9 @@ public final class Policies {
     public static final String LEASE_OF_USERS = """
             {"duration": "15s", "renewEvery": "3s", "margin": "2s"}""";
 
+    /** The change that takes a request for a planned move out of the policy. */
+    public static final String NO_MOVE = "{\"spec\": {\"switchover\": null}}";
+
     private static final String NAME = "orders";
 
     private final Lab lab;
@@ -56,6 +59,21 @@ public final class Policies {
     /** Changes the policy in one city, the others being yet to follow. */
     public void change(City city, String mergePatch) {
         policy(city).patch(PatchContext.of(PatchType.JSON_MERGE), mergePatch);
+    }
+
+    /** The change that asks for a planned move. Siaga carries out each {@code id} only once. */
+    public static String move(City to, String id) {
+        return """
+                {"spec": {"switchover": {"to": "%s", "id": "%s"}}}""".formatted(to, id);
+    }
+
+    /** Asks for a planned move in every city with power. */
+    void askToMove(City to, String id) {
+        change(move(to, id));
+    }
+
+    void withdrawMove() {
+        change(NO_MOVE);
     }
 
     /** What each city's policy asks for. */

@@ -153,7 +153,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
      */
     void bringPrimary(City home, Duration atMost) {
         if (!settle().equals(home)) {
-            policies.change("{\"spec\": {\"switchover\": {\"to\": \"%s\", \"id\": \"home\"}}}".formatted(home));
+            policies.askToMove(home, "home");
             awaitWhole(home, atMost);
         }
     }

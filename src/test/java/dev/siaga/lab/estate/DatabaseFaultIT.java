@@ -58,7 +58,7 @@ class DatabaseFaultIT extends FaultScenario {
 
         try (var reader = Superuser.replicating(running().estate().primary().orElseThrow())) {
             neverRead(reader);
-            patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"held-up\"}}".formatted(to));
+            running().policies().askToMove(to, "held-up");
             running().until("the move to begin", PATIENCE, () -> decides(old(), "Switching"));
             running().until("the move to be called off", PATIENCE, () -> announces(old(), "SwitchoverCalledOff"));
             // The city gives primacy up, and so gets a database that Patroni ended at once; it may take primacy back.
@@ -69,7 +69,7 @@ class DatabaseFaultIT extends FaultScenario {
         }
         running().settle();
         assertEquals(List.of(), lost());
-        patchPolicy("{\"switchover\": null}");
+        running().policies().withdrawMove();
     }
 
     @Test
@@ -103,14 +103,14 @@ class DatabaseFaultIT extends FaultScenario {
             spoilReplica(city);
         }
 
-        patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"start-fails\"}}".formatted(to));
+        running().policies().askToMove(to, "start-fails");
 
         running().awaitWhole(to, RTO.plus(PATIENCE));
         others().forEach(city -> assertTrue(announces(city, "StartFailed"), city + " told why"));
         assertEquals(1, moves());
         assertEquals(List.of(), lost());
         tell("start-fails");
-        patchPolicy("{\"switchover\": null}");
+        running().policies().withdrawMove();
     }
 
     private void takeEveryConnection(List<Connection> taken) {

@@ -99,7 +99,7 @@ class FailoverTraceIT extends FaultScenario {
     void a_planned_move_is_told_by_both_its_cities_and_is_as_long_as_clients_waited() {
         var to = others().getFirst();
         var asked = Instant.now();
-        patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"traced\"}}".formatted(to));
+        running().policies().askToMove(to, "traced");
         running().awaitWhole(to, PATIENCE);
         running().awaitWrites(City.ALL, PATIENCE);
 

@@ -41,13 +41,13 @@ class PerconaIT extends FaultScenario {
     @Fault("percona-switchover")
     void a_planned_move_loses_no_row_and_stays() throws Exception {
         var to = others().getFirst();
-        patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"planned\"}}".formatted(to));
+        running().policies().askToMove(to, "planned");
 
         running().awaitWhole(to, PATIENCE);
         staysWith(to);
         assertEquals(List.of(), lost());
         tell("percona-switchover");
-        patchPolicy("{\"switchover\": null}");
+        running().policies().withdrawMove();
     }
 
     /** The estate is whole with this primary, and is still when every operator has written again. */

@@ -166,7 +166,7 @@ class PlacementIT extends FaultScenario {
     }
 
     private void assertNoSwitchoverTo(City city) {
-        patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"crowded\"}}".formatted(city));
+        running().policies().askToMove(city, "crowded");
         running()
                 .until(
                         "the switchover to wait",
@@ -174,7 +174,7 @@ class PlacementIT extends FaultScenario {
                         () -> status(old())
                                 .filter(s -> s.lastDecision().message().contains("one Node's failure"))
                                 .isPresent());
-        patchPolicy("{\"switchover\": null}");
+        running().policies().withdrawMove();
     }
 
     private void tell(String scenario, Instant since) {

@@ -64,7 +64,7 @@ class PromotionUnderWayIT extends FaultScenario {
         patchPolicy("{\"databaseDownAfter\": \"60s\"}");
         try (var reader = holdingReplayBack(primary, heir);
                 var session = reader.createStatement()) {
-            patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"awaited\"}}".formatted(to));
+            running().policies().askToMove(to, "awaited");
 
             awaitWritersLed(to, heir.ip());
             RunningEstate.except(to).forEach(city -> awaitWritersLed(city, Maker.streamIp(to)));

@@ -127,8 +127,7 @@ class QuorumFaultIT extends FaultScenario {
     void a_quorum_set_back_to_an_old_snapshot_promotes_nobody_and_the_last_holder_goes_on() {
         var snapshot = lab().quorum().snapshot(old().name());
         var holder = others().getFirst();
-        running().policies().change("""
-                {"spec": {"switchover": {"to": "%s", "id": "after-the-snapshot"}}}""".formatted(holder));
+        running().policies().askToMove(holder, "after-the-snapshot");
         running().awaitWhole(holder, PATIENCE);
         var epoch = running().policies().epoch();
         assertTrue(epoch > epochBefore());
@@ -139,7 +138,7 @@ class QuorumFaultIT extends FaultScenario {
         goesOn(holder, epoch, restored);
         assertEquals(
                 holder.name(), status(holder).orElseThrow().history().getFirst().from(), "it is told as a failover");
-        running().policies().change("{\"spec\": {\"switchover\": null}}");
+        running().policies().withdrawMove();
         tell("quorum-restored epochs=" + (running().policies().epoch() - epochBefore()));
     }
 

@@ -33,7 +33,7 @@ class SlotsIT extends FaultScenario {
         running().settle();
         awaitSlotsAt(next);
 
-        patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"slots\"}}".formatted(old()));
+        running().policies().askToMove(old(), "slots");
         running()
                 .until(
                         "the planned move",

@@ -34,13 +34,13 @@ class SwitchoverIT extends FaultScenario {
     @Fault("switchover-repeated")
     void a_request_with_a_known_id_is_not_carried_out_again() throws Exception {
         var to = others().getFirst();
-        ask(to, "once");
+        running().policies().askToMove(to, "once");
         awaitDone(to, "once");
-        ask(old(), "back");
+        running().policies().askToMove(old(), "back");
         awaitDone(old(), "back");
 
-        patchPolicy(to, request(to, "once"));
-        patchPolicy(old(), request(to, "once")); // a manifest that is older than what was done
+        running().policies().change(to, Policies.move(to, "once"));
+        running().policies().change(old(), Policies.move(to, "once")); // a manifest that is older than what was done
 
         staysAt(old(), 2);
         assertEquals(List.of(), lost());
@@ -59,7 +59,7 @@ class SwitchoverIT extends FaultScenario {
                         PATIENCE,
                         () -> status(old()).orElseThrow().levelReasons().stream()
                                 .anyMatch(reason -> reason.contains(to + " is not heard of")));
-        ask(to, "patient");
+        running().policies().askToMove(to, "patient");
 
         running().until("the request to wait", PATIENCE, () -> decides(old(), "SwitchoverWaits"));
         staysAt(old(), 0);
@@ -76,7 +76,7 @@ class SwitchoverIT extends FaultScenario {
     @Fault("switchover-cut")
     void a_target_cut_off_in_the_middle_of_a_move_is_given_up_and_the_old_primary_goes_on() throws Exception {
         var to = others().getLast();
-        ask(to, "broken-off");
+        running().policies().askToMove(to, "broken-off");
         running()
                 .until(
                         "the demotion to begin",
@@ -105,7 +105,7 @@ class SwitchoverIT extends FaultScenario {
     /** Moves the primary, checks what the cities show of it, and tells how long clients waited. Returns the new primary. */
     private City switchOver(City from, City to, String id) {
         var asked = Instant.now();
-        ask(to, id);
+        running().policies().askToMove(to, id);
         awaitDone(to, id);
         running().awaitWrites(City.ALL, PATIENCE);
         var handover = running().judges().probe().handovers().getLast();
@@ -123,15 +123,6 @@ class SwitchoverIT extends FaultScenario {
                 "RESULT name=%s longest_outage_s=%.1f dual_writer_ms=%d%n",
                 scenario, outage.toMillis() / 1000.0, running().judges().probe().dualWriterMillis());
         return outage;
-    }
-
-    private void ask(City to, String id) {
-        patchPolicy(request(to, id));
-    }
-
-    private static String request(City to, String id) {
-        return """
-                {"switchover": {"to": "%s", "id": "%s"}}""".formatted(to, id);
     }
 
     private void awaitDone(City holder, String id) {

@@ -106,13 +106,13 @@ class ZalandoIT extends FaultScenario {
     @Fault("zalando-switchover")
     void a_planned_move_loses_no_row_and_stays() throws Exception {
         var to = others().getFirst();
-        patchPolicy("{\"switchover\": {\"to\": \"%s\", \"id\": \"planned\"}}".formatted(to));
+        running().policies().askToMove(to, "planned");
 
         running().awaitWhole(to, PATIENCE);
         staysWith(to);
         assertEquals(List.of(), lost());
         tell("zalando-switchover");
-        patchPolicy("{\"switchover\": null}");
+        running().policies().withdrawMove();
     }
 
     @Test
