@@ -690,7 +690,8 @@ spec:
                     description: "The act: Hold, AwaitFence, Contend, Promote, Serve,\
                       \ CloseWrites, OpenWrites, Demote, Note, CallOff, StepDown,\
                       \ Expel, Release, Follow, Reclone, MarkStandby, CloneAnew, AwaitReceipts,\
-                      \ WriteReceipts, StopReceiving, TellSeal, NameLeader or Reinitialize."
+                      \ WriteReceipts, StopReceiving, TellSeal, NameLeader, Reinitialize\
+                      \ or Restart."
                     type: "string"
                   message:
                     description: "A sentence for a human: what happened, why, and\

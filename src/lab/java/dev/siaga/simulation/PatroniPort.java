@@ -200,6 +200,11 @@ final class PatroniPort extends PatroniClient {
         return new PatroniAnswer.Answered<>(true);
     }
 
+    @Override
+    public PatroniAnswer<Boolean> restartReplica(PatroniMember member) {
+        throw new IllegalStateException("a needless restart: here no city streams from a replica of another one");
+    }
+
     private Config changed(Config config, ConfigPatch patch) {
         return switch (patch) {
             case ConfigPatch.Promote _ -> config.following(-1);

@@ -29,6 +29,7 @@ public final class StreamSight {
     private record Deaf(String member, Instant since) {}
 
     private final OperatorClock clock;
+    private final DetourSight detours;
     private Map<String, Lsn> counted = Map.of();
     private long countedOn;
     private long enoughAt;
@@ -45,13 +46,19 @@ public final class StreamSight {
 
     StreamSight(OperatorClock clock) {
         this.clock = clock;
+        this.detours = new DetourSight(clock);
         this.enoughAt = clock.nanoTime();
+    }
+
+    public DetourSight detours() {
+        return detours;
     }
 
     /** @param stops within which a Patroni that stands still is ended, with its database */
     synchronized void seen(Evidence looked, int cities, Duration stops) {
         Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
         long now = clock.nanoTime();
+        detours.seen(looked);
         count(primary);
         settle(looked, primary, stops, now);
         Set<String> own = looked.members().stream().map(Member::name).collect(Collectors.toSet());
@@ -177,7 +184,8 @@ public final class StreamSight {
                 settled,
                 since(namedAt),
                 holderLost,
-                certainlyDeaf(evidence));
+                certainlyDeaf(evidence),
+                detours.detours());
     }
 
     private Duration since(long nanos) {

@@ -144,6 +144,7 @@ class FailoverActs {
                 unless(primacy.tell(estate), "the quorum did not take what this city says");
             case FailoverDecision.NameLeader n -> orders.lead(estate, n.member());
             case FailoverDecision.Reinitialize r -> orders.reinitialize(estate, r.member());
+            case FailoverDecision.Restart r -> orders.restart(estate, r.member());
             case MarkStandby m ->
                 unless(
                         standingBy.markStandby(estate, m.epoch()),

@@ -27,11 +27,7 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniNotes 
         if (!notes.unlocked(estate.local(), timing.ttl(), loops, estate.clock().now())) {
             return Optional.of("Patroni may still choose by itself");
         }
-        return order(estate, name, member -> switch (patroni.lead(member, name)) {
-            case PatroniAnswer.Unreachable<Boolean>(String _, boolean sent)
-            when sent -> new PatroniAnswer.Answered<>(true);
-            case PatroniAnswer<Boolean> answer -> answer;
-        });
+        return order(estate, name, member -> underWay(patroni.lead(member, name)));
     }
 
     /** Has it cloned again. */
@@ -41,6 +37,22 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniNotes 
             estate.looks().starts().cloned(name);
         }
         return obstacle;
+    }
+
+    /** Has its database restarted, unless it leads by now. */
+    Optional<String> restart(EstateRuntime estate, String name) {
+        Optional<String> obstacle = order(estate, name, member -> underWay(patroni.restartReplica(member)));
+        if (obstacle.isEmpty()) {
+            estate.streams().detours().restarted(name);
+        }
+        return obstacle;
+    }
+
+    /** Patroni answers these orders only when it is done, and goes on if nobody waits for that. */
+    private static PatroniAnswer<Boolean> underWay(PatroniAnswer<Boolean> answer) {
+        return answer instanceof PatroniAnswer.Unreachable<Boolean> late && late.sent()
+                ? new PatroniAnswer.Answered<>(true)
+                : answer;
     }
 
     private Optional<String> order(

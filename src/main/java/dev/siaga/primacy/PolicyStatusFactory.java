@@ -256,7 +256,10 @@ final class PolicyStatusFactory {
 
     private static String phase(Snapshot s, FailoverDecision decision) {
         return switch (decision) {
-            case FailoverDecision.Serve _, FailoverDecision.CloseWrites _, FailoverDecision.Note _ -> "Primary";
+            case FailoverDecision.Serve _,
+                    FailoverDecision.CloseWrites _,
+                    FailoverDecision.Note _,
+                    FailoverDecision.Restart _ -> "Primary";
             case FailoverDecision.OpenWrites _, FailoverDecision.Reinitialize _ ->
                 s.permit() instanceof Permit.Primary ? "Primary" : "Standby";
             case FailoverDecision.StepDown _, FailoverDecision.Expel _, FailoverDecision.Release _ -> "Fencing";

@@ -69,7 +69,8 @@ public final class SynchronousEstate {
                 Evidence.Writes.OPEN,
                 Evidence.Scripts.NONE,
                 new Evidence.Awaited(names, names.isPresent(), false));
-        var streams = new Streams(Map.of(), time, Set.of(), Optional.empty(), time, Optional.empty(), Optional.empty());
+        var streams = new Streams(
+                Map.of(), time, Set.of(), Optional.empty(), time, Optional.empty(), Optional.empty(), List.of());
         return new Altered(s)
                 .with(new Evidence.Observed(s.now(), List.of(), Optional.of(settings), Duration.ZERO))
                 .with(streams)

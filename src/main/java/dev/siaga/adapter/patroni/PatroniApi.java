@@ -44,6 +44,11 @@ interface PatroniApi {
             @Url String member, @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization, JsonNode request);
 
     @POST
+    @Path("/restart")
+    Response restart(
+            @Url String member, @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization, JsonNode request);
+
+    @POST
     @Path("/reinitialize")
     Response reinitialize(
             @Url String member, @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization, JsonNode request);

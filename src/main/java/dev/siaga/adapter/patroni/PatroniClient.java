@@ -137,6 +137,12 @@ public class PatroniClient {
         return answer(ask(member, api -> api.reinitialize(address(member), authorization(member), request)), _ -> true);
     }
 
+    /** Has this member's database restarted. Patroni refuses it unless that is a replica, and answers when it is back. */
+    public PatroniAnswer<Boolean> restartReplica(PatroniMember member) {
+        ObjectNode request = JsonNodeFactory.instance.objectNode().put("role", "replica");
+        return answer(ask(member, api -> api.restart(address(member), authorization(member), request)), _ -> true);
+    }
+
     private HttpOutcome ask(PatroniMember member, Function<PatroniApi, Response> call) {
         Duration limit = settings.readTimeout();
         return exchange.perform(

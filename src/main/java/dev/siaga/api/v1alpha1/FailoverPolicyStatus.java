@@ -145,7 +145,7 @@ public record FailoverPolicyStatus(
     /** One decision: what, why, and what comes next. */
     public record Decision(
             @JsonPropertyDescription(
-                    "The act: Hold, AwaitFence, Contend, Promote, Serve, CloseWrites, OpenWrites, Demote, Note, CallOff, StepDown, Expel, Release, Follow, Reclone, MarkStandby, CloneAnew, AwaitReceipts, WriteReceipts, StopReceiving, TellSeal, NameLeader or Reinitialize.")
+                    "The act: Hold, AwaitFence, Contend, Promote, Serve, CloseWrites, OpenWrites, Demote, Note, CallOff, StepDown, Expel, Release, Follow, Reclone, MarkStandby, CloneAnew, AwaitReceipts, WriteReceipts, StopReceiving, TellSeal, NameLeader, Reinitialize or Restart.")
             String action,
 
             @JsonPropertyDescription("One word for why.") String reason,

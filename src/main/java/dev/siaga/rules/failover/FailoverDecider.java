@@ -136,6 +136,7 @@ public final class FailoverDecider {
         if (seen.running(Member.Role.PRIMARY).isPresent()) {
             return seen.settings()
                     .flatMap(settings -> ServicesDown.writes(s, q, h, settings))
+                    .or(() -> Detour.toEnd(s, q))
                     .or(() -> record.flatMap(r -> PlannedMove.requested(s, q, r)))
                     .or(() -> record.flatMap(r -> ServicesDown.move(s, q, r)))
                     .or(() -> record.flatMap(r -> Receiving.serving(s, q, r)))

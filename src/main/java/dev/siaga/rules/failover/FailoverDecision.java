@@ -42,6 +42,7 @@ public sealed interface FailoverDecision {
             case TellSeal _ -> "TellSeal";
             case NameLeader _ -> "NameLeader";
             case Reinitialize _ -> "Reinitialize";
+            case Restart _ -> "Restart";
         };
     }
 
@@ -136,6 +137,9 @@ public sealed interface FailoverDecision {
     /** Have Patroni clone this member again from its city. */
     record Reinitialize(String member, Reason reason, String message) implements FailoverDecision {}
 
+    /** Have Patroni restart the database of this replica. */
+    record Restart(String member, Reason reason, String message) implements FailoverDecision {}
+
     /** True when the act changes the quorum or the permit, so that the next decision can be made at once from a new look. */
     default boolean readsAnew() {
         return switch (this) {
@@ -149,7 +153,8 @@ public sealed interface FailoverDecision {
                     AwaitReceipts _,
                     StopReceiving _,
                     NameLeader _,
-                    Reinitialize _ -> false;
+                    Reinitialize _,
+                    Restart _ -> false;
         };
     }
 

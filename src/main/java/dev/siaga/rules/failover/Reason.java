@@ -47,6 +47,7 @@ public enum Reason {
     SILENT_MEMBERS(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     STALE_VIEW(Event.NORMAL, Holding.STILL, Standstill.WRITES),
     START_FAILED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
+    STREAMS_FROM_REPLICA(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     SUPERSEDED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     SWITCHED_OVER(Event.NORMAL, Holding.STILL, Standstill.NOTHING),
     SWITCHING(Event.NORMAL, Holding.SWITCHING, Standstill.NOTHING),

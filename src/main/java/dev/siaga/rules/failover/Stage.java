@@ -76,7 +76,8 @@ public enum Stage {
             case MarkStandby mark -> Optional.of(mark.reason() == Reason.SWITCHING ? DEMOTE : FOLLOW);
             case FailoverDecision.Follow _, FailoverDecision.Reclone _ -> Optional.of(FOLLOW);
             case FailoverDecision.CloneAnew _ -> Optional.of(FOLLOW);
-            case FailoverDecision.NameLeader _, FailoverDecision.Reinitialize _ -> Optional.empty();
+            case FailoverDecision.NameLeader _, FailoverDecision.Reinitialize _, FailoverDecision.Restart _ ->
+                Optional.empty();
             case Hold hold -> hold.reason().holding().stage(permit, won);
         };
     }

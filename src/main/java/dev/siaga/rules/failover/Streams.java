@@ -1,6 +1,7 @@
 package dev.siaga.rules.failover;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param named for how long the configuration has named the members for whom commits wait now
  * @param holderLost for how long the holder hasn't been heard of, where its database had answered this replica and doesn't any more
  * @param deaf the member of a city that stands by which certainly receives nothing any more, and leads there
+ * @param detours who streams from a replica of a city that runs the primary
  */
 public record Streams(
         Map<String, Lsn> counted,
@@ -23,15 +25,24 @@ public record Streams(
         Optional<Lsn> settled,
         Duration named,
         Optional<Duration> holderLost,
-        Optional<String> deaf) {
+        Optional<String> deaf,
+        List<Detour> detours) {
     /** Who hasn't streamed for longer is away. */
     public static final Duration LATELY = Duration.ofSeconds(10);
 
     public static final Streams UNKNOWN = new Streams(
-            Map.of(), Duration.ZERO, Set.of(), Optional.empty(), Duration.ZERO, Optional.empty(), Optional.empty());
+            Map.of(),
+            Duration.ZERO,
+            Set.of(),
+            Optional.empty(),
+            Duration.ZERO,
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
 
     public Streams {
         counted = Map.copyOf(counted);
         lately = Set.copyOf(lately);
+        detours = List.copyOf(detours);
     }
 }

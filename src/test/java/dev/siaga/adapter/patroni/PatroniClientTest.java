@@ -93,6 +93,14 @@ class PatroniClientTest {
     }
 
     @Test
+    void aMemberIsRestartedOnlyIfItStillIsAReplica() {
+        RecordingMember member = member(200, "restarted successfully");
+
+        assertEquals(new Answered<>(true), client.restartReplica(member.with(ORDERS)));
+        assertEquals(List.of("POST /restart Basic c2lhZ2E6czNjcmV0Og== {\"role\":\"replica\"}"), member.requests());
+    }
+
+    @Test
     void aMemberIsClonedAgainWhateverItIsBusyWith() {
         RecordingMember member = member(200, "reinitialize started");
 

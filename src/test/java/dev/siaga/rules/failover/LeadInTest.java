@@ -92,7 +92,8 @@ class LeadInTest {
                 Optional.of(new Lsn(1000)),
                 Duration.ZERO,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
 
         assertInstanceOf(Hold.class, decision(told, counted(0, Duration.ZERO)));
         assertEquals(
@@ -251,6 +252,7 @@ class LeadInTest {
                 Optional.empty(),
                 named,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 }

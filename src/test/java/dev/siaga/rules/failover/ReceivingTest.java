@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.siaga.rules.failover.FailoverDecision.AwaitReceipts;
 import dev.siaga.rules.failover.FailoverDecision.WriteReceipts;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +50,8 @@ class ReceivingTest {
                 Optional.empty(),
                 Duration.ZERO,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     @Test
@@ -147,7 +149,8 @@ class ReceivingTest {
                 Optional.empty(),
                 Duration.ZERO,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
 
         assertEquals(Reason.SERVING, decision(serving(PROVED, ours(BOTH)), few).reason());
         var degraded = assertInstanceOf(
@@ -166,7 +169,8 @@ class ReceivingTest {
                 Optional.of(new Lsn(1000)),
                 Duration.ZERO,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
 
         assertEquals(
                 Optional.of(one),

@@ -7,6 +7,7 @@ import static dev.siaga.rules.failover.Given.SURABAYA;
 import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Altered;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +68,14 @@ final class SynchronousGiven {
     /** A primary that hasn't been reached since it was last heard of. */
     static Streams lost(Optional<String> deaf) {
         return new Streams(
-                Map.of(), Duration.ZERO, Set.of(), Optional.empty(), Duration.ZERO, Optional.of(Duration.ZERO), deaf);
+                Map.of(),
+                Duration.ZERO,
+                Set.of(),
+                Optional.empty(),
+                Duration.ZERO,
+                Optional.of(Duration.ZERO),
+                deaf,
+                List.of());
     }
 
     static FailoverDecision decision(Given given, Streams streams) {
@@ -90,7 +98,8 @@ final class SynchronousGiven {
                         .flatMap(_ -> s.quorum() instanceof Quorum.Reachable q
                                 ? Optional.of(q.lastRenewalSeen())
                                 : Optional.empty()),
-                streams.deaf());
+                streams.deaf(),
+                streams.detours());
     }
 
     static Snapshot snapshot(Given given, Streams streams, Estate.Commits commits) {

@@ -1,0 +1,78 @@
+package dev.siaga.lab.estate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.lab.City;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Cities that connect while the load balancer of the primary city is late, and so stream from a replica there. */
+@Tag("slow")
+class DetourIT extends FaultScenario {
+    private static final String OTHER_CITIES =
+            " FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid WHERE slot_name LIKE 'siaga%'";
+
+    /** The next class may have the same estate. */
+    @AfterAll
+    void commits_wait_no_more() {
+        running().commitsWait(false);
+    }
+
+    @Test
+    @Order(1)
+    @Fault("detour")
+    void cities_that_stream_from_a_replica_come_back_to_their_slots_at_the_primary() throws Exception {
+        judge("detour");
+    }
+
+    @Test
+    @Order(2)
+    @Fault("synchronous-detour")
+    void commits_that_wait_for_such_cities_go_on() throws Exception {
+        running().commitsWait(true);
+        judge("synchronous-detour");
+    }
+
+    private void judge(String scenario) throws SQLException {
+        var primary = running().estate().awaitPrimary();
+        var replica = running().estate().members(old()).stream()
+                .filter(member -> !member.pod().equals(primary.pod()))
+                .findFirst()
+                .orElseThrow();
+
+        try {
+            balanceTo("replica");
+            running().until("both cities to stream from the replica", PATIENCE, () -> {
+                Superuser.ask(primary, "SELECT count(pg_terminate_backend(pid))" + OTHER_CITIES);
+                return Superuser.ask(replica, "SELECT count(*)" + OTHER_CITIES).equals("2");
+            });
+        } finally {
+            balanceTo("primary");
+        }
+
+        running().awaitWhole(old(), PATIENCE);
+        running().awaitWrites(City.ALL, PATIENCE);
+        tell(scenario);
+        assertNothingMoved();
+        assertEquals(primary.pod(), running().estate().awaitPrimary().pod());
+        assertEquals(List.of(), lost());
+        assertTrue(announces(old(), "StreamsFromReplica"), "it told why");
+    }
+
+    private void balanceTo(String role) {
+        client(old())
+                .services()
+                .inNamespace(Estate.NAMESPACE)
+                .withName("orders-db-stream")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\": {\"selector\": {\"role\": \"%s\"}}}".formatted(role));
+    }
+}
