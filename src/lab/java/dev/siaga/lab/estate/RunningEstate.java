@@ -10,7 +10,6 @@ import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.client.Journal;
 import dev.siaga.lab.maker.Maker;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -187,24 +186,10 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     /** The primary city when it is whole, every other city with power streams from it and all agree on it. */
     public Optional<City> settled() {
         return estate.primary()
-                .filter(primary ->
-                        policies.isSettled(primary.city()) && estate.isStreaming(primary.city()) && slotsInUse(primary))
+                .filter(primary -> policies.isSettled(primary.city())
+                        && estate.isStreaming(primary.city())
+                        && UnusedSlots.at(lab, primary).isEmpty())
                 .map(DatabaseMember::city);
-    }
-
-    /** A city that returns streams without its slot until a member leads there. Taking it again breaks the stream for a moment. */
-    private boolean slotsInUse(DatabaseMember primary) {
-        try {
-            var active = Superuser.ask(
-                    primary,
-                    "SELECT array_to_string(ARRAY(SELECT slot_name FROM pg_replication_slots WHERE active), ' ')");
-            return lab.powered().stream()
-                    .filter(city -> !city.equals(primary.city()))
-                    .flatMap(city -> new CityClusters(lab).slot(city).stream())
-                    .allMatch(List.of(active.split(" "))::contains);
-        } catch (SQLException | KubernetesClientException _) {
-            return false;
-        }
     }
 
     /** Waits until a city is primary, all the others stream from it and every city knows. */
@@ -273,8 +258,10 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     }
 
     private String standing() {
-        return "\n  " + estate.roles() + "\n  " + estate.states() + "\n  " + policies.summary() + "\n  logs: "
-                + lab.logs();
+        var unused =
+                estate.primary().map(primary -> UnusedSlots.at(lab, primary)).orElse(List.of());
+        return "\n  " + estate.roles() + "\n  " + estate.states() + "\n  " + policies.summary() + "\n  unused slots: "
+                + unused + "\n  logs: " + lab.logs();
     }
 
     /** Lets a fault last. */
