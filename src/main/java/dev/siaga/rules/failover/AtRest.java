@@ -40,10 +40,21 @@ public final class AtRest {
                         && renewed(s, held)
                         && !s.evidence().standsBy()
                         && ledBy(s.evidence().members(), Member.Role.PRIMARY)
+                        && !commitsStall(s, last)
                 : s.permit() instanceof Permit.Standby
                         && follows(settings.get(), s.estate().upstreams().get(last.city()))
                         && s.evidence().streaming().orElse(false)
                         && ledBy(s.evidence().members(), Member.Role.STANDBY_LEADER);
+    }
+
+    /** The cities that they wait for may be at a replica, and only that one can tell of such a {@link Detour}. */
+    private static boolean commitsStall(Snapshot s, EpochRecord last) {
+        int needed = Receipts.needed(s.estate().cities().size());
+        return last.receipts().waits()
+                && s.evidence()
+                        .running(Member.Role.PRIMARY)
+                        .filter(primary -> primary.followers().counted().size() < needed)
+                        .isPresent();
     }
 
     /** Long before its end. */

@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.words.City;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,30 @@ class AtRestTest {
     void a_city_that_serves_and_one_that_streams_from_it_are_at_rest() {
         assertTrue(rests(Given.in(JAKARTA)));
         assertTrue(rests(Given.in(BANDUNG)));
+    }
+
+    @Test
+    void where_commits_wait_it_rests_only_while_another_city_receives_them() {
+        assertTrue(rests(waiting(Set.of("bandung-0"))));
+        assertFalse(rests(waiting(Set.of())));
+    }
+
+    private static Given waiting(Set<String> receivers) {
+        var primary = new Member.Running(
+                "member-0",
+                "10.0.0.1",
+                Member.Role.PRIMARY,
+                1,
+                Lsn.ZERO,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                new Followers(receivers, receivers));
+        return Given.in(JAKARTA)
+                .record(SynchronousGiven.record(SynchronousGiven.PROVED))
+                .evidence(new Evidence.Observed(
+                        NOW, List.of(primary), Given.primary().settings(), Duration.ZERO));
     }
 
     static Stream<Arguments> unrest() {
