@@ -16,9 +16,6 @@ import org.junit.jupiter.api.Test;
 /** Cities that connect while the load balancer of the primary city is late, and so stream from a replica there. */
 @Tag("slow")
 class DetourIT extends FaultScenario {
-    private static final String OTHER_CITIES =
-            " FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid WHERE slot_name LIKE 'siaga%'";
-
     /** The next class may have the same estate. */
     @AfterAll
     void commits_wait_no_more() {
@@ -28,7 +25,7 @@ class DetourIT extends FaultScenario {
     @Test
     @Order(1)
     @Fault("detour")
-    void cities_that_stream_from_a_replica_come_back_to_their_slots_at_the_primary() throws Exception {
+    void cities_that_stream_from_a_replica_come_back_to_the_primary() throws Exception {
         judge("detour");
     }
 
@@ -50,13 +47,14 @@ class DetourIT extends FaultScenario {
         try {
             balanceTo("replica");
             running().until("both cities to stream from the replica", PATIENCE, () -> {
-                Superuser.ask(primary, "SELECT count(pg_terminate_backend(pid))" + OTHER_CITIES);
-                return Superuser.ask(replica, "SELECT count(*)" + OTHER_CITIES).equals("2");
+                ofOtherCities(primary, "count(pg_terminate_backend(pid))");
+                return feedsBoth(replica);
             });
         } finally {
             balanceTo("primary");
         }
 
+        running().until("both cities to stream from the primary", PATIENCE, () -> feedsBoth(primary));
         running().awaitWhole(old(), PATIENCE);
         running().awaitWrites(City.ALL, PATIENCE);
         tell(scenario);
@@ -64,6 +62,16 @@ class DetourIT extends FaultScenario {
         assertEquals(primary.pod(), running().estate().awaitPrimary().pod());
         assertEquals(List.of(), lost());
         assertTrue(announces(old(), "StreamsFromReplica"), "it told why");
+    }
+
+    private boolean feedsBoth(DatabaseMember member) throws SQLException {
+        return ofOtherCities(member, "count(*)").equals("2");
+    }
+
+    /** By their names, since a class before this one may have taken their slots away. */
+    private String ofOtherCities(DatabaseMember member, String what) throws SQLException {
+        return Superuser.ask(
+                member, "SELECT %s FROM pg_stat_replication WHERE application_name !~ '%s'".formatted(what, old()));
     }
 
     private void balanceTo(String role) {
