@@ -89,8 +89,9 @@ class DatabaseFaultIT extends FaultScenario {
                 return announces(old(), "DatabaseDown");
             });
             primary = takenOver("disk-full");
+        } finally {
+            lab().freeDisk(old().name());
         }
-        lab().freeDisk(old().name());
         assertEquals(primary, running().settle());
     }
 
