@@ -14,9 +14,7 @@ record LockPass(PatroniNotes notes) {
      * nobody writes, and nobody else will. Then a free lock is no more than one that has run out.
      */
     void advance(EstateRuntime estate) {
-        if (estate.evidence() instanceof Evidence.Observed seen
-                && seen.certainlyReadOnly()
-                && seen.settings().filter(settings -> !settings.paused()).isPresent()) {
+        if (estate.evidence() instanceof Evidence.Observed seen && seen.certainlyReadOnly() && seen.unpaused()) {
             estate.permitSight().onlyLeader(seen.at()).ifPresent(member -> notes.unlockFor(estate.local(), member));
         }
     }

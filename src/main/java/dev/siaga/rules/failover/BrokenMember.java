@@ -16,8 +16,7 @@ final class BrokenMember {
     private BrokenMember() {}
 
     static Optional<FailoverDecision> toClone(Snapshot s, Quorum.Reachable q) {
-        boolean paused = s.estate().paused()
-                || s.evidence().settings().filter(known -> !known.paused()).isEmpty();
+        boolean paused = s.estate().paused() || !s.evidence().unpaused();
         if (paused || !keptElsewhere(s, q)) {
             return Optional.empty();
         }

@@ -20,7 +20,7 @@ public record Detour(String replica, String follower, Duration time, int restart
     private static final int MOST_DOUBLINGS = 15;
 
     static Optional<FailoverDecision> toEnd(Snapshot s, Quorum.Reachable q) {
-        if (s.evidence().settings().filter(known -> !known.paused()).isEmpty()) {
+        if (!s.evidence().unpaused()) {
             return Optional.empty();
         }
         return s.streams().detours().stream()

@@ -148,6 +148,11 @@ public sealed interface Evidence {
         return settings().flatMap(Settings::standbyOf).isPresent();
     }
 
+    /** Whether Patroni is known not to be paused: in a pause its members are a human's. */
+    default boolean unpaused() {
+        return settings().filter(known -> !known.paused()).isPresent();
+    }
+
     /** True only when members were seen, and every one of them certainly accepted no writes. */
     default boolean certainlyReadOnly() {
         for (Member member : members()) {
