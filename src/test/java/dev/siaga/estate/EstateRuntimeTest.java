@@ -376,19 +376,7 @@ class EstateRuntimeTest {
     void aPrimaryThatDiedHasNotBalked() {
         EstateRuntime jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON));
-        jakarta.observed(look(
-                false,
-                new Member.Running(
-                        "a",
-                        "10.0.0.1",
-                        Member.Role.PRIMARY,
-                        1,
-                        Lsn.ZERO,
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        true,
-                        Followers.UNKNOWN)));
+        jakarta.observed(look(false, running("a", Member.Role.PRIMARY)));
         jakarta.observed(look(false));
         jakarta.lastReign().gaveUp(4);
 

@@ -6,6 +6,8 @@ import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.Template;
 import dev.siaga.lab.maker.Maker;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -121,6 +123,25 @@ public final class Estate extends Databases {
                 .filter(member -> member.status().isStandbyLeader())
                 .findFirst()
                 .orElseThrow();
+    }
+
+    DatabaseMember replica(City city) {
+        return members(city).stream()
+                .filter(member -> member.status().role().equals("replica"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** From now on, who connects to a city's {@link #streamAddress} comes to its members with this role. */
+    void pointStreams(City city, String role) {
+        lab().city(city.name())
+                .client()
+                .services()
+                .inNamespace(NAMESPACE)
+                .withName("orders-db-stream")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\": {\"selector\": {\"role\": \"%s\"}}}".formatted(role));
     }
 
     /** The addresses to which a Service that Siaga keeps in a city leads. */

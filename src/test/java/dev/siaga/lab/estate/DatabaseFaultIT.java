@@ -176,10 +176,7 @@ class DatabaseFaultIT extends FaultScenario {
 
     /** PostgreSQL doesn't start without this folder, which is empty. */
     private void spoilReplica(City city) throws IOException {
-        var replica = running().estate().members(city).stream()
-                .filter(member -> member.status().role().equals("replica"))
-                .findFirst()
-                .orElseThrow();
+        var replica = running().estate().replica(city);
         Files.delete(Divergence.dataFolder(running(), replica).resolve("pg_twophase"));
         lab().killPod(city.name(), Estate.NAMESPACE, replica.pod());
         running()

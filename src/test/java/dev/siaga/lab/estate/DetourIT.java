@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -39,19 +37,16 @@ class DetourIT extends FaultScenario {
 
     private void judge(String scenario) throws SQLException {
         var primary = running().estate().awaitPrimary();
-        var replica = running().estate().members(old()).stream()
-                .filter(member -> !member.pod().equals(primary.pod()))
-                .findFirst()
-                .orElseThrow();
+        var replica = running().estate().replica(old());
 
         try {
-            balanceTo("replica");
+            running().estate().pointStreams(old(), "replica");
             running().until("both cities to stream from the replica", PATIENCE, () -> {
                 ofOtherCities(primary, "count(pg_terminate_backend(pid))");
                 return feedsBoth(replica);
             });
         } finally {
-            balanceTo("primary");
+            running().estate().pointStreams(old(), "primary");
         }
 
         running().until("both cities to stream from the primary", PATIENCE, () -> feedsBoth(primary));
@@ -72,15 +67,5 @@ class DetourIT extends FaultScenario {
     private String ofOtherCities(DatabaseMember member, String what) throws SQLException {
         return Superuser.ask(
                 member, "SELECT %s FROM pg_stat_replication WHERE application_name !~ '%s'".formatted(what, old()));
-    }
-
-    private void balanceTo(String role) {
-        client(old())
-                .services()
-                .inNamespace(Estate.NAMESPACE)
-                .withName("orders-db-stream")
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"spec\": {\"selector\": {\"role\": \"%s\"}}}".formatted(role));
     }
 }

@@ -3,8 +3,6 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.City;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,7 +13,6 @@ import org.junit.jupiter.api.Test;
 /** Cities that know each other by names, as behind the load balancers of clouds, whose addresses come and go. */
 @Tag("slow")
 class HostNamesIT extends FaultScenario {
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
     /** The last number of each city's address for its primary. */
     private static final int AT_FIRST = 10;
 
@@ -60,11 +57,7 @@ class HostNamesIT extends FaultScenario {
         awaitLedTo(others(), old(), AT_FIRST);
 
         tellNames(LATER);
-        City.ALL.forEach(city -> client(city)
-                .services()
-                .inNamespace(Estate.NAMESPACE)
-                .withName("orders-db-stream")
-                .patch(MERGE, "{\"spec\": {\"selector\": {\"role\": \"nobody\"}}}"));
+        City.ALL.forEach(city -> running().estate().pointStreams(city, "nobody"));
         awaitLedTo(others(), old(), LATER);
         running().awaitWhole(old(), PATIENCE);
         running().awaitWrites(City.ALL, PATIENCE);

@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.lab.City;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
@@ -185,7 +183,7 @@ class SuccessionIT extends FaultScenario {
 
     /** The address that other cities stream from leads nowhere, and who streams through it is thrown out. */
     private void breakStreams(City city) throws SQLException {
-        pointStreams(city, "nobody");
+        running().estate().pointStreams(city, "nobody");
         assertNotEquals(
                 "0",
                 Superuser.ask(
@@ -195,16 +193,6 @@ class SuccessionIT extends FaultScenario {
     }
 
     private void mendStreams(City city) {
-        pointStreams(city, "primary");
-    }
-
-    private void pointStreams(City city, String role) {
-        client(city)
-                .services()
-                .inNamespace(Estate.NAMESPACE)
-                .withName("orders-db-stream")
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"spec\": {\"selector\": {\"role\": \"%s\"}}}".formatted(role));
+        running().estate().pointStreams(city, "primary");
     }
 }

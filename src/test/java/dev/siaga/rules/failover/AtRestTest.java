@@ -36,17 +36,7 @@ class AtRestTest {
     }
 
     private static Given waiting(Set<String> receivers) {
-        var primary = new Member.Running(
-                "member-0",
-                "10.0.0.1",
-                Member.Role.PRIMARY,
-                1,
-                Lsn.ZERO,
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                true,
-                new Followers(receivers, receivers));
+        var primary = Members.feeding("member-0", Member.Role.PRIMARY, new Followers(receivers, receivers));
         return Given.in(JAKARTA)
                 .record(SynchronousGiven.record(SynchronousGiven.PROVED))
                 .evidence(new Evidence.Observed(

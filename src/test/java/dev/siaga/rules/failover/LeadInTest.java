@@ -230,17 +230,7 @@ class LeadInTest {
     }
 
     private static Member running(String name, Member.Role role, Set<String> streaming) {
-        return new Member.Running(
-                name,
-                "10.0.0.1",
-                role,
-                1,
-                new Lsn(1000),
-                true,
-                Optional.of(Given.SYSTEM),
-                Optional.empty(),
-                true,
-                new Followers(streaming, Set.of()));
+        return Members.feeding(name, role, new Followers(streaming, Set.of()));
     }
 
     /** Bandung is counted since this position, by names that were set so long ago. */

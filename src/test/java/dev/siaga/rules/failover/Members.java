@@ -7,6 +7,16 @@ final class Members {
     private Members() {}
 
     static Member member(String name, Member.Role role, long position, boolean promotable) {
+        return member(name, role, position, promotable, Followers.UNKNOWN);
+    }
+
+    /** One that others stream from. */
+    static Member feeding(String name, Member.Role role, Followers followers) {
+        return member(name, role, 1000, true, followers);
+    }
+
+    private static Member member(
+            String name, Member.Role role, long position, boolean promotable, Followers followers) {
         return new Member.Running(
                 name,
                 "10.0.0.1",
@@ -17,6 +27,6 @@ final class Members {
                 Optional.of(Given.SYSTEM),
                 Optional.empty(),
                 promotable,
-                Followers.UNKNOWN);
+                followers);
     }
 }
