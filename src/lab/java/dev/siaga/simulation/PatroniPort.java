@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /** How one operator speaks to its city's members over Patroni's REST interface. */
@@ -114,12 +113,9 @@ final class PatroniPort extends PatroniClient {
                         ? Optional.of(new StandbyCluster(
                                 Optional.of(upstream(config).host()),
                                 OptionalInt.of(upstream(config).port()),
-                                Optional.of("siaga"),
-                                List.of(),
-                                Optional.empty()))
+                                Optional.of("siaga")))
                         : Optional.empty(),
                 Set.of(),
-                OptionalLong.empty(),
                 Evidence.Writes.OPEN,
                 new Evidence.Awaited(config.awaited(), config.awaited().isPresent(), false),
                 Evidence.Scripts.NONE);

@@ -98,7 +98,6 @@ final class AnsweringPatroni extends PatroniClient {
                         false,
                         standby,
                         Set.of(),
-                        OptionalLong.empty(),
                         Evidence.Writes.OPEN,
                         Evidence.Awaited.NOBODY,
                         Evidence.Scripts.NONE));

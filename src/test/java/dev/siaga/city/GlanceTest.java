@@ -199,8 +199,8 @@ class GlanceTest {
         observer.look(jakarta);
         assertEquals(1, Collections.frequency(asked, "status b"), asked::toString);
 
-        patroni.standby = Optional.of(new StandbyCluster(
-                Optional.of("10.0.0.2"), OptionalInt.empty(), Optional.empty(), List.of(), Optional.empty()));
+        patroni.standby =
+                Optional.of(new StandbyCluster(Optional.of("10.0.0.2"), OptionalInt.empty(), Optional.empty()));
         asked.clear();
         observer.look(jakarta);
 

@@ -79,7 +79,6 @@ final class Parsing {
                 answer.looseFlag("failsafe_mode"),
                 answer.object("standby_cluster").flatMap(Parsing::standbyCluster),
                 answer.object("slots").map(Fields::names).map(Set::copyOf).orElse(Set.of()),
-                bounded(answer, "maximum_lag_on_failover", 0, Long.MAX_VALUE),
                 writes(answer),
                 awaited(answer),
                 new Evidence.Scripts(script(answer, "before_stop"), script(answer, "pre_promote")));
@@ -170,9 +169,7 @@ final class Parsing {
         return Optional.of(new StandbyCluster(
                 host,
                 hasPort ? toInt(port) : OptionalInt.empty(),
-                fields.text("primary_slot_name").filter(text -> !text.isEmpty()),
-                fields.texts("create_replica_methods"),
-                restoreCommand));
+                fields.text("primary_slot_name").filter(text -> !text.isEmpty())));
     }
 
     private static Replication replication(Fields fields) {

@@ -4,7 +4,6 @@ import dev.siaga.rules.failover.Evidence;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -22,7 +21,6 @@ public record PatroniConfig(
         boolean failsafeMode,
         Optional<StandbyCluster> standbyCluster,
         Set<String> slots,
-        OptionalLong maximumLagOnFailover,
         Evidence.Writes writes,
         Evidence.Awaited awaited,
         Evidence.Scripts scripts) {

@@ -7,17 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.wire.MalformedAnswer;
-import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Lsn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -220,83 +217,6 @@ class ParsingTest {
     }
 
     @Test
-    void theConfigurationOfAStandbyCluster() {
-        PatroniConfig config = Parsing.config(sample("standby-leader-config"));
-
-        assertEquals(Duration.ofSeconds(20), config.ttl());
-        assertEquals(Duration.ofSeconds(2), config.loopWait());
-        assertEquals(Duration.ofSeconds(3), config.retryTimeout());
-        assertEquals(Set.of("siaga_bandung", "siaga_jakarta"), config.slots());
-        assertEquals(
-                Optional.of(new StandbyCluster(
-                        Optional.of("10.10.1.1"),
-                        OptionalInt.of(5432),
-                        Optional.of("siaga_surabaya"),
-                        List.of("basebackup"),
-                        Optional.empty())),
-                config.standbyCluster());
-    }
-
-    @Test
-    void anEmptyConfigurationMeansPatronisDefaults() {
-        PatroniConfig config = config("{}");
-
-        assertEquals(Duration.ofSeconds(30), config.ttl());
-        assertEquals(Duration.ofSeconds(10), config.loopWait());
-        assertEquals(Duration.ofSeconds(10), config.retryTimeout());
-        assertFalse(config.paused());
-        assertFalse(config.failsafeMode());
-        assertEquals(Optional.empty(), config.standbyCluster());
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "{}                                                                  | false",
-                "{\"standby_cluster\": null}                                         | false",
-                "{\"standby_cluster\": {}}                                           | false",
-                "{\"standby_cluster\": {\"host\": \"\", \"port\": 0}}                | false",
-                "{\"standby_cluster\": {\"primary_slot_name\": \"siaga_jakarta\"}}   | false",
-                "{\"standby_cluster\": {\"create_replica_methods\": [\"basebackup\"]}} | false",
-                "{\"standby_cluster\": {\"host\": \"10.10.1.1\"}}                    | true",
-                "{\"standby_cluster\": {\"port\": 5432}}                             | true",
-                "{\"standby_cluster\": {\"port\": \"5432\"}}                         | true",
-                "{\"standby_cluster\": {\"restore_command\": \"false\"}}             | true",
-            })
-    void aStandbyClusterIsOneWithHostPortOrRestoreCommand(String body, boolean standby) {
-        assertEquals(standby, config(body).standbyCluster().isPresent());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, true", "false, false", "'\"on\"', true", "'\"off\"', false", "1, true", "null, false"})
-    void pauseAndFailsafeAreReadAsPatroniReadsThem(String word, boolean on) {
-        PatroniConfig config = config("{\"pause\": %1$s, \"failsafe_mode\": %1$s}".formatted(word));
-
-        assertEquals(on, config.paused());
-        assertEquals(on, config.failsafeMode());
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "[]",
-                "{\"ttl\": -1}",
-                "{\"ttl\": {}}",
-                "{\"ttl\": 1e9}",
-                "{\"ttl\": 999999999}",
-                "{\"pause\": \"perhaps\"}",
-                "{\"standby_cluster\": []}",
-                "{\"standby_cluster\": {\"port\": 70000}}",
-                "{\"standby_cluster\": {\"host\": 7}}",
-                "{\"slots\": [\"a\"]}",
-                "{\"failsafe_mode\": {}}"
-            })
-    void aConfigurationThatBreaksTheProtocolIsMalformed(String body) {
-        assertThrows(MalformedAnswer.class, () -> config(body));
-    }
-
-    @Test
     void theHistoryNamesTheEndOfEachTimeline() {
         List<HistoryEntry> history = history("""
                 [[1, 67108864, "no recovery target specified", "2026-11-20T11:13:47.123456+00:00", "orders-db-jakarta-1"],
@@ -320,45 +240,6 @@ class ParsingTest {
         assertThrows(MalformedAnswer.class, () -> history(body));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "{'state': 'running', 'role': 'replica', 'replication_state': 'streaming', 'timeline': 3} | streaming | 3",
-                "{'state': 'running', 'role': 'replica', 'timeline': 2} | running | 2",
-                "{} | '' | 0"
-            })
-    void whatAMemberWroteOfItself(String text, String state, long timeline) {
-        MemberRecord record =
-                MemberRecord.in(Map.of("status", text.replace('\'', '"'))).orElseThrow();
-
-        assertEquals(state, record.state());
-        assertEquals(timeline, record.timeline().orElse(0));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "[]", "{\"timeline\": 0}", "{\"timeline\": 1e400}", "{\"state\": 1}"})
-    void aRecordThatBreaksTheProtocolIsNone(String text) {
-        assertEquals(Optional.empty(), MemberRecord.in(Map.of("status", text)));
-        assertEquals(Optional.empty(), MemberRecord.in(Map.of()));
-    }
-
-    /** A Pod whose member leads has the label of a primary. */
-    @ParameterizedTest
-    @CsvSource({
-        "standby_leader, true",
-        "replica, true",
-        "promoted, false",
-        "primary, false",
-        "master, false",
-        "'', false"
-    })
-    void whoFollowsByItsRecordHasNoPrimarysLabel(String role, boolean standby) {
-        assertEquals(
-                standby,
-                MemberRecord.standby(Map.of("status", "{\"state\": \"running\", \"role\": \"" + role + "\"}")));
-    }
-
     @Test
     void onlyWhoHasCaughtUpFollows() {
         assertEquals(
@@ -374,40 +255,11 @@ class ParsingTest {
         return Parsing.status(body.getBytes(StandardCharsets.UTF_8));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "{} | OPEN",
-                "{\"postgresql\": {\"parameters\": {\"default_transaction_read_only\": \"off\"}}} | OPEN",
-                "{\"postgresql\": {\"parameters\": {\"default_transaction_read_only\": \"gibberish\"}}} | OPEN",
-                "{\"postgresql\": {\"parameters\": {\"default_transaction_read_only\": \"ON\"}}} | CLOSED_BY_OTHERS",
-                "{\"postgresql\": {\"parameters\": {\"default_transaction_read_only\": true}}} | CLOSED_BY_OTHERS",
-                "{\"postgresql\": {\"parameters\": {\"default_transaction_read_only\": \"on\"}}, \"siaga\": {\"writes_closed_in_epoch\": 3}} | CLOSED",
-                "{\"postgresql\": {\"parameters\": {}}, \"siaga\": {\"writes_closed_in_epoch\": 3}} | REOPENED"
-            })
-    void whetherWritesAreClosedAndByWhom(String body, Evidence.Writes expected) {
-        assertEquals(expected, config(body).writes());
-    }
-
-    @Test
-    void the_programs_that_patroni_waits_for_are_told() {
-        assertEquals(Evidence.Scripts.NONE, config("{}").scripts());
-        assertEquals(
-                new Evidence.Scripts(Optional.of("/scripts/drain 5"), Optional.empty()),
-                config("{\"postgresql\": {\"before_stop\": \"/scripts/drain 5\", \"pre_promote\": \"\"}}")
-                        .scripts());
-    }
-
-    private static PatroniConfig config(String body) {
-        return Parsing.config(body.getBytes(StandardCharsets.UTF_8));
-    }
-
     private static List<HistoryEntry> history(String body) {
         return Parsing.history(body.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static byte[] sample(String name) {
+    static byte[] sample(String name) {
         try {
             return Files.readAllBytes(SAMPLES.resolve(name + ".json"));
         } catch (IOException e) {
