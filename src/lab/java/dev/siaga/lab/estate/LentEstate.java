@@ -9,6 +9,7 @@ import dev.siaga.lab.maker.Maker;
 import dev.siaga.lab.service.CityServices;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -25,7 +26,18 @@ import org.junit.jupiter.api.extension.TestWatcher;
 final class LentEstate implements AutoCloseable {
     private record Kind(Layout layout, String maker, boolean served) {}
 
-    private record Up(Kind kind, Layout layout, RunningEstate estate, Map<City, FailoverPolicySpec> asDeployed) {
+    private record Manifests(Map<City, FailoverPolicySpec> policies, List<CityClusters.Held> cities) {
+        static Manifests of(RunningEstate estate) {
+            return new Manifests(estate.policies().specs(), new CityClusters(estate.lab()).specs());
+        }
+
+        void applyTo(RunningEstate estate) {
+            estate.policies().restore(policies);
+            new CityClusters(estate.lab()).restore(cities);
+        }
+    }
+
+    private record Up(Kind kind, Layout layout, RunningEstate estate, Manifests asDeployed) {
         Up with(Layout next) {
             return new Up(kind, next, estate, asDeployed);
         }
@@ -79,7 +91,7 @@ final class LentEstate implements AutoCloseable {
     private RunningEstate anew(Kind kind, Layout layout, Start start, Path folder) throws IOException {
         close();
         var estate = start.in(folder);
-        up = Optional.of(new Up(kind, layout, estate, estate.policies().specs()));
+        up = Optional.of(new Up(kind, layout, estate, Manifests.of(estate)));
         return estate;
     }
 
@@ -92,7 +104,7 @@ final class LentEstate implements AutoCloseable {
             OperatorInstall.fit(lab, layout);
             up = Optional.of(last.with(layout));
         }
-        last.estate().policies().restore(last.asDeployed());
+        last.asDeployed().applyTo(last.estate());
         var incidents = new Incidents(lab);
         incidents.promiseNothing();
         incidents.forgetAll();

@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
@@ -85,12 +84,7 @@ public final class Policies {
 
     /** Each city's policy asks for this again, and for nothing else. */
     void restore(Map<City, FailoverPolicySpec> specs) {
-        // By its path, since the operator may write the policy at the same time, and neither may make the other fail.
-        specs.forEach((city, spec) -> policy(city)
-                .patch(
-                        PatchContext.of(PatchType.JSON),
-                        "[{\"op\": \"replace\", \"path\": \"/spec\", \"value\": %s}]"
-                                .formatted(Serialization.asJson(spec))));
+        specs.forEach((city, spec) -> Specs.replace(policy(city), spec));
     }
 
     private Resource<FailoverPolicy> policy(City city) {

@@ -63,7 +63,6 @@ class DetourIT extends FaultScenario {
         return ofOtherCities(member, "count(*)").equals("2");
     }
 
-    /** By their names, since a class before this one may have taken their slots away. */
     private String ofOtherCities(DatabaseMember member, String what) throws SQLException {
         return Superuser.ask(
                 member, "SELECT %s FROM pg_stat_replication WHERE application_name !~ '%s'".formatted(what, old()));
