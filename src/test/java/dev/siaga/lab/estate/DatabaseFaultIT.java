@@ -28,6 +28,7 @@ import org.postgresql.PGConnection;
 class DatabaseFaultIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
     private static final String TOO_MANY_CONNECTIONS = "53300";
+    private static final String NO_MEMBER_IS_CLOSE_ENOUGH = "{\"maximum_lag_on_failover\": -1000000000000}";
 
     @Test
     @Order(1)
@@ -77,6 +78,8 @@ class DatabaseFaultIT extends FaultScenario {
     @Fault("disk-full")
     void a_primary_city_whose_disk_is_full_gives_primacy_up_in_time_and_rejoins_when_there_is_room() throws Exception {
         giveUpSoon();
+        // The replica's disk fills too. If it were promoted with less than the other cities have, none could take over.
+        configure(old(), NO_MEMBER_IS_CLOSE_ENOUGH);
         City primary;
         try (var _ = keepDiskFull()) {
             running().until("the city to give up", PATIENCE, () -> {
@@ -92,6 +95,9 @@ class DatabaseFaultIT extends FaultScenario {
         } finally {
             lab().freeDisk(old().name());
         }
+        // Until then the guard refuses every change that leaves the city a primary.
+        running().until("the city to follow", PATIENCE, () -> decides(old(), "Following"));
+        configure(old(), "{\"maximum_lag_on_failover\": null}");
         assertEquals(primary, running().settle());
     }
 
