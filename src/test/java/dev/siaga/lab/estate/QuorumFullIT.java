@@ -123,9 +123,20 @@ class QuorumFullIT extends FaultScenario {
         var one = members.getFirst().name();
         var revision = REVISION.matcher(lab().quorum().etcdctl(one, "endpoint", "status", "--write-out=json"));
         assertTrue(revision.find());
-        lab().quorum().etcdctl(one, "compact", "--physical", revision.group(1));
+        compact(one, revision.group(1));
         members.forEach(member -> lab().quorum().etcdctl(member.name(), "defrag"));
         lab().quorum().etcdctl(one, "alarm", "disarm");
         assertEquals("", lab().quorum().etcdctl(one, "alarm", "list"));
+    }
+
+    /** etcd calls it an error if nothing was written since the last compaction. */
+    private void compact(String member, String revision) {
+        try {
+            lab().quorum().etcdctl(member, "compact", "--physical", revision);
+        } catch (IllegalStateException refused) {
+            if (!refused.getMessage().contains("has been compacted")) {
+                throw refused;
+            }
+        }
     }
 }
