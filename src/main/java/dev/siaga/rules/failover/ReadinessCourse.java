@@ -3,17 +3,19 @@ package dev.siaga.rules.failover;
 import dev.siaga.rules.words.SiagaLevel;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The readiness that is told. That it got worse is told at once, that it got better when it has stayed so: while a city returns it comes and goes, and
  * must fill neither a chat nor a timeline.
  *
- * @param told with the reasons for which it was last seen at that level
+ * @param told with the reasons for which it was last seen at that level; those that have ended say so
  * @param leftNormal when the estate was last seen to be Normal no longer
  * @param betterSince since when a better level than the told one is seen without a break
  */
 public record ReadinessCourse(Readiness told, Instant leftNormal, Optional<Instant> betterSince) {
+    private static final String ENDED = "a moment ago: ";
 
     public static ReadinessCourse at(Readiness readiness, Instant now) {
         return new ReadinessCourse(readiness, now, Optional.empty());
@@ -36,7 +38,16 @@ public record ReadinessCourse(Readiness told, Instant leftNormal, Optional<Insta
         }
         Instant since = betterSince.orElse(now);
         return since.plus(calmAfter).isAfter(now)
-                ? new ReadinessCourse(told, leftNormal, Optional.of(since))
+                ? new ReadinessCourse(outlasting(readiness), leftNormal, Optional.of(since))
                 : new ReadinessCourse(readiness, leftNormal, Optional.empty());
+    }
+
+    /** People look right after a failover, and must not search for a fault that is over. */
+    private Readiness outlasting(Readiness better) {
+        List<String> reasons = told.reasons().stream()
+                .map(reason -> reason.startsWith(ENDED) ? reason.substring(ENDED.length()) : reason)
+                .map(reason -> better.reasons().contains(reason) ? reason : ENDED + reason)
+                .toList();
+        return new Readiness(told.level(), reasons);
     }
 }

@@ -41,9 +41,25 @@ class ReadinessCourseTest {
     void a_level_is_told_with_the_reasons_for_which_it_was_seen() {
         at(5, SIAGA_2);
         at(6, SIAGA_2);
-        at(7, NORMAL);
 
         assertEquals(List.of("at 6"), course.told().reasons());
+    }
+
+    @Test
+    void a_reason_that_has_ended_says_so_while_its_level_is_still_told() {
+        var noPrimary = "bandung holds primacy but runs no primary";
+        var silent = "jakarta is not heard of";
+        var ended = "a moment ago: ";
+        at(5, new Readiness(SIAGA_1, List.of(noPrimary, silent)));
+
+        at(6, seen(SIAGA_2, silent));
+        assertEquals(new Readiness(SIAGA_1, List.of(ended + noPrimary, silent)), course.told());
+        at(7, new Readiness(NORMAL, List.of()));
+        assertEquals(List.of(ended + noPrimary, ended + silent), course.told().reasons());
+        at(8, seen(SIAGA_2, silent));
+        assertEquals(List.of(ended + noPrimary, silent), course.told().reasons());
+        at(16, seen(SIAGA_2, silent));
+        assertEquals(seen(SIAGA_2, silent), course.told());
     }
 
     @Test
@@ -58,7 +74,11 @@ class ReadinessCourseTest {
     }
 
     private SiagaLevel at(int second, SiagaLevel level) {
-        course = course.seen(seen(level, "at " + second), NOON.plusSeconds(second), CALM);
+        return at(second, seen(level, "at " + second));
+    }
+
+    private SiagaLevel at(int second, Readiness readiness) {
+        course = course.seen(readiness, NOON.plusSeconds(second), CALM);
         return course.told().level();
     }
 
