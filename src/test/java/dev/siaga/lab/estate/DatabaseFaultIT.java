@@ -52,10 +52,12 @@ class DatabaseFaultIT extends FaultScenario {
     @Fault("demotion-held-up")
     void a_reader_that_holds_up_a_planned_demotion_has_it_called_off_and_costs_a_bounded_outage_and_no_row()
             throws Exception {
-        giveUpSoon();
         var to = others().getFirst();
         decodeLogically(running().estate().primary().orElseThrow());
         running().awaitWrites(City.ALL, PATIENCE);
+        // Only now, or the city would give up while PostgreSQL restarts.
+        running().until("the city to serve again", PATIENCE, () -> decides(old(), "Serving"));
+        giveUpSoon();
 
         try (var reader = Superuser.replicating(running().estate().primary().orElseThrow())) {
             neverRead(reader);
