@@ -35,9 +35,12 @@ public record Receipts(boolean waits, Map<City, Set<String>> members, int suspic
         return (cities - 1) / 2;
     }
 
-    /** The one member of the holder's city that may be primary; empty where any may. */
+    /**
+     * The one member of the holder's city that may be primary; empty where any may. Another city can have several: then
+     * it is the first by name, since the order of a set differs from one process to the next.
+     */
     public Optional<String> leader(City holder) {
-        return members.getOrDefault(holder, Set.of()).stream().findFirst();
+        return members.getOrDefault(holder, Set.of()).stream().sorted().findFirst();
     }
 
     Receipts with(City city, Set<String> its) {
