@@ -39,8 +39,8 @@ public record Receipts(boolean waits, Map<City, Set<String>> members, int suspic
      * The one member of the holder's city that may be primary; empty where any may. Another city can have several: then
      * it is the first by name, since the order of a set differs from one process to the next.
      */
-    public Optional<String> leader(City holder) {
-        return members.getOrDefault(holder, Set.of()).stream().sorted().findFirst();
+    public Optional<String> leader(City city) {
+        return members.getOrDefault(city, Set.of()).stream().sorted().findFirst();
     }
 
     Receipts with(City city, Set<String> its) {

@@ -1,14 +1,12 @@
 package dev.siaga.rules.failover;
 
+import static dev.siaga.rules.failover.Given.JAKARTA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.rules.words.City;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReceiptsTest {
-    private static final City JAKARTA = new City("jakarta");
-
     /** Many pairs, since a set has any one of them in the right order by chance. */
     @Test
     void of_several_members_of_a_city_every_process_names_the_same_one() {
