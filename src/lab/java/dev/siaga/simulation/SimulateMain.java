@@ -159,7 +159,7 @@ public final class SimulateMain {
         decisions.forEach((decision, seen) -> System.out.printf("  decision %-40s in %d histories%n", decision, seen));
         broken.ifPresent(result -> {
             System.out.printf("seed %d: %s%n", result.seed(), result.broken().get());
-            System.out.printf("replay: %s%n", replay(result.seed()));
+            System.out.printf("replay: %s%n", Replay.command(result.seed(), cities, commits(result.seed()), mutant, kinds));
         });
         coverage();
         System.out.printf(
@@ -184,18 +184,6 @@ public final class SimulateMain {
                 violations,
                 broken.map(b -> " first_broken=" + b.seed()).orElse(""));
         return broken.isPresent() ? 1 : 0;
-    }
-
-    private String replay(long seed) {
-        return "make simulate SEEDS=1 FIRST=%d CITIES=%d%s%s%s"
-                .formatted(
-                        seed,
-                        cities,
-                        mutant == Mutant.NONE ? "" : " MUTANT=" + mutant,
-                        kinds.size() == Fault.values().length
-                                ? ""
-                                : kinds.stream().map(Fault::name).collect(Collectors.joining(",", " FAULTS=", "")),
-                        kind.map(commits -> " COMMITS=" + commits).orElse(""));
     }
 
     /** Which kinds of decisions and reasons came up, and which never did. */

@@ -3,6 +3,7 @@ package dev.siaga.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.rules.failover.Estate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -98,14 +99,7 @@ class SimulationTest {
     }
 
     private static void hold(int cities, List<Long> seeds, List<Fault> faults) {
-        List<String> broken = new ArrayList<>();
-        for (long seed : seeds) {
-            History.play(seed, cities, Mutant.NONE, faults, null)
-                    .broken()
-                    .ifPresent(why -> broken.add(
-                            "%s; replay: make simulate SEEDS=1 FIRST=%d CITIES=%d".formatted(why, seed, cities)));
-        }
-        assertTrue(broken.isEmpty(), () -> String.join("\n", broken));
+        Histories.hold(cities, Estate.Commits.ALONE, seeds, faults);
     }
 
     @Test
@@ -118,5 +112,15 @@ class SimulationTest {
 
         assertTrue(first.size() > 20);
         assertEquals(first, second);
+    }
+
+    @Test
+    void the_command_that_plays_it_again_names_all_that_it_was_drawn_from() {
+        assertEquals(
+                "make simulate SEEDS=1 FIRST=17 CITIES=3 COMMITS=ALONE FAULTS=POWER_CUT,POWER_CUT",
+                Replay.command(17, 3, Estate.Commits.ALONE, Mutant.NONE, List.of(Fault.POWER_CUT, Fault.POWER_CUT)));
+        assertEquals(
+                "make simulate SEEDS=1 FIRST=17 CITIES=5 COMMITS=WAIT MUTANT=NO_GUARD",
+                Replay.command(17, 5, Estate.Commits.WAIT, Mutant.NO_GUARD, List.of(Fault.values())));
     }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.Estate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -31,19 +30,13 @@ class SynchronousHistoriesTest {
     /** Each found a fault that is fixed since. */
     @Test
     void histories_that_broke_once_hold_every_invariant() {
-        hold(3, Estate.Commits.WAIT, List.of(17L, 29L, 30L, 1079L, 1197L));
-        hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(30012947L));
+        List<Fault> foundWith = Fault.before(Fault.LOG_SPOILT);
+        Histories.hold(3, Estate.Commits.WAIT, List.of(17L, 29L, 30L, 1079L, 1197L), foundWith);
+        Histories.hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(30012947L), foundWith);
     }
 
     private static void hold(int cities, Estate.Commits commits, List<Long> seeds) {
-        List<String> broken = new ArrayList<>();
-        for (long seed : seeds) {
-            History.play(seed, cities, commits, Mutant.NONE, List.of(Fault.values()), null)
-                    .broken()
-                    .ifPresent(why -> broken.add("%s; replay: make simulate SEEDS=1 FIRST=%d CITIES=%d COMMITS=%s"
-                            .formatted(why, seed, cities, commits)));
-        }
-        assertTrue(broken.isEmpty(), () -> String.join("\n", broken));
+        Histories.hold(cities, commits, seeds, List.of(Fault.values()));
     }
 
     @ParameterizedTest

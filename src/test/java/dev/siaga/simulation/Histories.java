@@ -1,0 +1,23 @@
+package dev.siaga.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.rules.failover.Estate;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Plays seeds for a test, and says of each that breaks how to play it again. */
+final class Histories {
+    private Histories() {}
+
+    static void hold(int cities, Estate.Commits commits, List<Long> seeds, List<Fault> faults) {
+        List<String> broken = new ArrayList<>();
+        for (long seed : seeds) {
+            History.play(seed, cities, commits, Mutant.NONE, faults, null)
+                    .broken()
+                    .ifPresent(why ->
+                            broken.add(why + "; replay: " + Replay.command(seed, cities, commits, Mutant.NONE, faults)));
+        }
+        assertTrue(broken.isEmpty(), () -> String.join("\n", broken));
+    }
+}
