@@ -187,6 +187,7 @@ final class Breakage {
                 yield Optional.of(world.chance(0.5) ? NOTHING : () -> estate.slowness = 0);
             }
             case LOG_SPOILT -> spoilt(member);
+            case BALANCER_LATE -> Optional.of(city.balancer.leadsTo(member));
             case REPLAY_HELD -> Optional.of(leads.heldBack(city));
             case SWITCHOVER,
                     STALE_MANIFEST,

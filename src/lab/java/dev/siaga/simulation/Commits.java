@@ -93,16 +93,20 @@ final class Commits {
         }
     }
 
+    private boolean counts(Member receiver) {
+        return database.state == State.PRIMARY && names.contains(receiver.name);
+    }
+
     /** As Patroni tells who streams from its member. */
     List<Replication> followers() {
         if (database.state != State.PRIMARY
                 && !(database.source instanceof Source.Remote)
-                && database.source != Postgres.NOWHERE) {
+                && database.source != Postgres.NOWHERE
+                && !database.member.city.balancer.everLedTo(database)) {
             return List.of();
         }
         return receivers().stream()
-                .map(m -> new Replication(
-                        m.name, m.address, Replication.STREAMING, names.contains(m.name) ? "quorum" : "async"))
+                .map(m -> new Replication(m.name, m.address, Replication.STREAMING, counts(m) ? "quorum" : "async"))
                 .toList();
     }
 }

@@ -50,7 +50,8 @@ enum Fault {
     SLOW_DATABASES,
     REPLAY_HELD,
     ETCD_FULL,
-    LOG_SPOILT;
+    LOG_SPOILT,
+    BALANCER_LATE;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = before(STALE_LEADER);

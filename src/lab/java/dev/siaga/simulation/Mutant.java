@@ -87,7 +87,9 @@ enum Mutant {
     /** A standby city in which Patroni chooses nobody is left to itself. */
     NO_LEADER_NAMED,
     /** A member that doesn't start after a move is left to Patroni. */
-    NO_MEMBER_CLONED;
+    NO_MEMBER_CLONED,
+    /** A city that streams from a replica of the primary's city is left there. */
+    NO_REPLICA_RESTARTED;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);

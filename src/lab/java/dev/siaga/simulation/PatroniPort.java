@@ -198,7 +198,23 @@ final class PatroniPort extends PatroniClient {
 
     @Override
     public PatroniAnswer<Boolean> restartReplica(PatroniMember member) {
-        throw new IllegalStateException("a needless restart: here no city streams from a replica of another one");
+        Optional<Postgres> asked = asked(member).map(m -> m.database).filter(database -> !database.frozen);
+        if (asked.isEmpty()) {
+            world().running.sleep(READ_TIMEOUT);
+            return new PatroniAnswer.Unreachable<>("no answer", true);
+        }
+        Postgres database = asked.get();
+        if (!city.balancer.everLedTo(database)) {
+            city.estate.witness.violated("a needless restart: no city has streamed from " + database.member.name);
+        }
+        if (database.state != State.RECOVERY || database.member.patroni.holds) {
+            return new PatroniAnswer.Refused<>(503, "restart conditions are not satisfied");
+        }
+        if (!city.estate.mutant.is(Mutant.NO_REPLICA_RESTARTED)) {
+            world().trace(() -> database.member.name + " is restarted");
+            database.stopAtOnce();
+        }
+        return new PatroniAnswer.Answered<>(true);
     }
 
     private Config changed(Config config, ConfigPatch patch) {

@@ -4,7 +4,6 @@ import dev.siaga.rules.failover.Permit;
 import dev.siaga.simulation.Postgres.Source;
 import dev.siaga.simulation.Postgres.State;
 import dev.siaga.simulation.Timeline.End;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,6 +28,9 @@ final class Replication {
                 if (sender.isEmpty()) {
                     standby.streaming &= waitsForShutdown(standby);
                 } else {
+                    if (standby.source instanceof Source.Remote(int city)) {
+                        estate.cities.get(city).balancer.connects(standby);
+                    }
                     stream(standby, sender.get(), sender.get().sent);
                 }
             }
@@ -40,7 +42,7 @@ final class Replication {
         estate.world.after(estate.replicationStalls ? TICK * 20 : TICK, this::tick);
     }
 
-    /** Who sends to a member with this source now: a leader of that city that runs, can be reached and has data. */
+    /** Who sends to a member with this source now: one that runs, can be reached and has data. In another city that is its leader, unless the {@link Balancer} was late. */
     Optional<Postgres> sender(Member member, Source source) {
         return switch (source) {
             case Source.Nowhere ignored -> Optional.empty();
@@ -50,21 +52,25 @@ final class Replication {
                 if (!estate.network.bothWays(city, member.city.index) || estate.starved[member.city.index]) {
                     yield Optional.empty();
                 }
-                List<Member> there = estate.cities.get(city).members;
-                Postgres standbyLeader = null;
-                for (Member other : there) {
-                    if (sends(other.database)) {
-                        if (other.database.state == State.PRIMARY) {
-                            yield Optional.of(other.database);
-                        }
-                        if (other.patroni.holds) {
-                            standbyLeader = other.database;
-                        }
-                    }
-                }
-                yield Optional.ofNullable(standbyLeader);
+                SimCity there = estate.cities.get(city);
+                yield there.balancer.detour(member.database).or(() -> leader(there));
             }
         };
+    }
+
+    private static Optional<Postgres> leader(SimCity city) {
+        Postgres standbyLeader = null;
+        for (Member member : city.members) {
+            if (sends(member.database)) {
+                if (member.database.state == State.PRIMARY) {
+                    return Optional.of(member.database);
+                }
+                if (member.patroni.holds) {
+                    standbyLeader = member.database;
+                }
+            }
+        }
+        return Optional.ofNullable(standbyLeader);
     }
 
     /** Gives a member without data that of its sender, if it has one. */
@@ -90,7 +96,7 @@ final class Replication {
                 && sender(standby.member, standby.source).filter(from::equals).isPresent();
     }
 
-    private static boolean sends(Postgres database) {
+    static boolean sends(Postgres database) {
         return (database.state == State.PRIMARY || database.state == State.RECOVERY)
                 && !database.frozen
                 && database.sent != null;
@@ -187,7 +193,13 @@ final class Replication {
             case Source.Remote(int city) ->
                 primary.member.city.index == city
                         && estate.network.bothWays(city, standby.city.index)
-                        && !estate.starved[standby.city.index];
+                        && !estate.starved[standby.city.index]
+                        && primary.member
+                                .city
+                                .balancer
+                                .detour(standby.database)
+                                .filter(from -> from != primary)
+                                .isEmpty();
         };
     }
 

@@ -18,6 +18,7 @@ final class SimCity {
     final SimKube kube;
     final List<Member> members = new ArrayList<>();
     final List<Operator> operators = new ArrayList<>();
+    final Balancer balancer = new Balancer(this);
     /** The operator hears no Patroni member. */
     int blind;
 

@@ -190,6 +190,11 @@ final class SimEstate {
                 return Optional.of(member.name + " is " + database.state + " at " + database.log + " from "
                         + database.source + (database.streaming ? "" : ", not streaming"));
             }
+            if (member.city != primary.city
+                    && member.patroni.holds
+                    && !replication.receives(database, primary.database)) {
+                return Optional.of(member.name + " doesn't stream from the primary");
+            }
             if (database.mixed || member != primary && !database.log.prefixOf(primary.database.log)) {
                 return Optional.of(member.name + " has another log");
             }

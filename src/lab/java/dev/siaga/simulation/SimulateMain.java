@@ -159,7 +159,8 @@ public final class SimulateMain {
         decisions.forEach((decision, seen) -> System.out.printf("  decision %-40s in %d histories%n", decision, seen));
         broken.ifPresent(result -> {
             System.out.printf("seed %d: %s%n", result.seed(), result.broken().get());
-            System.out.printf("replay: %s%n", Replay.command(result.seed(), cities, commits(result.seed()), mutant, kinds));
+            System.out.printf(
+                    "replay: %s%n", Replay.command(result.seed(), cities, commits(result.seed()), mutant, kinds));
         });
         coverage();
         System.out.printf(

@@ -15,8 +15,8 @@ final class Histories {
         for (long seed : seeds) {
             History.play(seed, cities, commits, Mutant.NONE, faults, null)
                     .broken()
-                    .ifPresent(why ->
-                            broken.add(why + "; replay: " + Replay.command(seed, cities, commits, Mutant.NONE, faults)));
+                    .ifPresent(why -> broken.add(
+                            why + "; replay: " + Replay.command(seed, cities, commits, Mutant.NONE, faults)));
         }
         assertTrue(broken.isEmpty(), () -> String.join("\n", broken));
     }
