@@ -214,7 +214,7 @@ fault: jdk target/test.classpath ## One fault on three real cities, by itself: N
 	$(if $(NAME),@$(IN_SANDBOX) dev.siaga.lab.estate.FaultMain play "$(NAME)")
 
 # The tests of Patroni start Quarkus, which looks for Maven's settings in Maven's own folder.
-PATRONI_FACTS = $(IN_SANDBOX) -Dmaven.home="$$(mvn -v | sed -n 's/^Maven home: //p')" dev.siaga.lab.FactsMain
+PATRONI_FACTS = $(IN_SANDBOX) -Dmaven.home="$$(mvn -v | sed -n 's/^Maven home: //p')" dev.siaga.lab.FactsMain patroni-$(1) dev.siaga.adapter.patroni.PatroniFactsIT dev.siaga.adapter.patroni.SlowStartFactsIT
 OLDER_PATRONI = 4.0.11
 
 .PHONY: facts
@@ -225,8 +225,8 @@ facts: jdk target/test.classpath target/quarkus-app/quarkus-run.jar ## What Siag
 	@$(MVN) -q test-compile
 	@ETCD_FOLDER="$$(tools/etcd35/install)" && export ETCD_FOLDER && $(IN_SANDBOX) dev.siaga.lab.FactsMain etcd-3.5 dev.siaga.adapter.etcd.EtcdFactsIT
 	@$(IN_SANDBOX) dev.siaga.lab.FactsMain etcd-3.6 dev.siaga.adapter.etcd.EtcdFactsIT
-	@PATRONI= $(PATRONI_FACTS) patroni-4.1 dev.siaga.adapter.patroni.PatroniFactsIT
-	@PATRONI=$(OLDER_PATRONI) $(PATRONI_FACTS) patroni-4.0 dev.siaga.adapter.patroni.PatroniFactsIT
+	@PATRONI= $(call PATRONI_FACTS,4.1)
+	@PATRONI=$(OLDER_PATRONI) $(call PATRONI_FACTS,4.0)
 
 .PHONY: demo-incident
 demo-incident: jdk target/test.classpath ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)

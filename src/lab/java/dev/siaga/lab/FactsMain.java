@@ -1,16 +1,16 @@
 package dev.siaga.lab;
 
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
-
 import java.io.PrintWriter;
+import java.util.List;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** {@code make facts}: tries what Siaga takes for granted of another program on that program itself. Its arguments are what is tried, for the reader, and the test class. */
+/** {@code make facts}: tries what Siaga takes for granted of another program on that program itself. Its arguments are what is tried, for the reader, and the test classes. */
 public final class FactsMain {
     private static final int STACK_LINES = 12;
 
@@ -18,13 +18,13 @@ public final class FactsMain {
 
     /** Exits with 1 when one of the facts is none. */
     public static void main(String[] args) {
-        Program.end(() -> hold(args[0], args[1]));
+        Program.end(() -> hold(args[0], List.of(args).subList(1, args.length)));
     }
 
-    private static boolean hold(String what, String facts) {
+    private static boolean hold(String what, List<String> facts) {
         var heard = new SummaryGeneratingListener();
         var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectClass(facts))
+                .selectors(facts.stream().map(DiscoverySelectors::selectClass).toList())
                 .build();
         LauncherFactory.create().execute(request, heard, new Told());
         var summary = heard.getSummary();

@@ -60,4 +60,9 @@ enum Fault {
     static List<Fault> before(Fault later) {
         return List.of(values()).subList(0, later.ordinal());
     }
+
+    /** Those that there were when this one was the last. */
+    static List<Fault> upTo(Fault last) {
+        return List.of(values()).subList(0, last.ordinal() + 1);
+    }
 }

@@ -35,7 +35,7 @@ final class Patroni {
 
     boolean noticedCrash;
 
-    private Optional<String> told;
+    private Config told;
 
     Patroni(Member member, Process process) {
         this.member = member;
@@ -43,8 +43,8 @@ final class Patroni {
         this.database = member.database;
         this.race = new LeaderRace(member);
         this.known = member.city.kube.config;
-        this.told = known.awaited();
-        database.commits.await(told);
+        this.told = known;
+        database.commits.await(awaited());
         process.spawn(this::loop);
     }
 
@@ -65,12 +65,12 @@ final class Patroni {
         return known.awaited();
     }
 
-    /** A change is told once, and not to a database that is starting: that one has read what was there before. */
+    /** With each change of the configuration. A database that is starting goes without until the next one. */
     private void tellForWhomCommitsWait() {
-        if (!awaited().equals(told)) {
-            told = awaited();
+        if (!known.equals(told)) {
+            told = known;
             if (!running(State.STARTING)) {
-                database.commits.await(told);
+                database.commits.await(awaited());
             }
         }
     }

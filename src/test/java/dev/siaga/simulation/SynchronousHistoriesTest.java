@@ -35,6 +35,12 @@ class SynchronousHistoriesTest {
         Histories.hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(30012947L), foundWith);
     }
 
+    /** The winner's database was starting when its Patroni was to tell it for whom commits wait. */
+    @Test
+    void so_do_those_whose_winner_learns_late_for_whom_it_waits() {
+        Histories.hold(3, Estate.Commits.WAIT, List.of(34089L, 39637L), Fault.upTo(Fault.BALANCER_LATE));
+    }
+
     private static void hold(int cities, Estate.Commits commits, List<Long> seeds) {
         Histories.hold(cities, commits, seeds, List.of(Fault.values()));
     }

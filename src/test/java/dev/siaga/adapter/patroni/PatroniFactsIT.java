@@ -21,7 +21,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -184,11 +183,7 @@ class PatroniFactsIT extends TwoClusters {
     void whoIsToFollowNobodyReceivesNothingOnceTheLockWasRenewedThreeTimes() throws Exception {
         var nowhere = Estate.Upstream.NOWHERE;
         client.patch(standby.open(), ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));
-        for (int loop = 1; loop <= 3; loop++) {
-            Map<String, String> before = lock(standby);
-            client.patch(standby.open(), ConfigPatch.nothing());
-            until("another renewal", () -> !lock(standby).equals(before));
-        }
+        awaitLoops(standby);
 
         assertEquals(Optional.empty(), standby.ask("SELECT status FROM pg_stat_wal_receiver"));
         assertTrue(standby.ask("SHOW primary_conninfo").orElseThrow().contains("port=" + nowhere.port()));

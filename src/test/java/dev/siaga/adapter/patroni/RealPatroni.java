@@ -83,6 +83,12 @@ public final class RealPatroni implements AutoCloseable {
         process.onExit().join();
     }
 
+    /** Behind Patroni's back, which starts it again. */
+    void stopDatabase() throws IOException, SQLException {
+        Path pid = Path.of(ask("SHOW data_directory").orElseThrow(), "postmaster.pid");
+        run("kill", "-INT", Files.readAllLines(pid).getFirst());
+    }
+
     /** Has the REST interface speak TLS from now on, and ask for client certificates of this authority as {@code verifyClient} says. */
     void secure(Credentials own, String authority, String verifyClient) {
         write("rest.pem", own.certificate() + "\n" + own.key());

@@ -117,6 +117,15 @@ abstract class TwoClusters {
         return annotations(member, "leader");
     }
 
+    /** Until its lock was renewed three times: then what was configured before is in effect. */
+    void awaitLoops(RealPatroni member) {
+        for (int loop = 1; loop <= 3; loop++) {
+            Map<String, String> before = lock(member);
+            client.patch(member.open(), ConfigPatch.nothing());
+            until("another renewal", () -> !lock(member).equals(before));
+        }
+    }
+
     /** The primary's configuration as its API server has it. */
     static JsonNode stored() {
         return document(annotations(primary, "config").get("config"));

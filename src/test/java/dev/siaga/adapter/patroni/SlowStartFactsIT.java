@@ -1,0 +1,70 @@
+package dev.siaga.adapter.patroni;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.siaga.adapter.ClientsOnly;
+import dev.siaga.rules.failover.Estate;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What becomes of a standby leader that was starting when it was to be told for whom commits wait. It must know that
+ * before it is primary. {@code make facts} runs this against each version of Patroni that is supported.
+ */
+@Tag("slow")
+@QuarkusTest
+@TestProfile(ClientsOnly.class)
+class SlowStartFactsIT extends TwoClusters {
+    private static final String NAMES = "ANY 1 (\"elsewhere\")";
+
+    @BeforeEach
+    void a_database_that_is_starting_is_not_told() throws IOException, SQLException {
+        Path held = Path.of(standby.ask("SHOW data_directory").orElseThrow(), "held");
+        client.patch(standby.open(), ConfigPatch.awaitReceipts(Optional.empty()));
+        change(standby, "{'standby_cluster':{'restore_command':'while [ -e held ]; do sleep 0.1; done; false'}}");
+        awaitLoops(standby);
+
+        Files.createFile(held);
+        standby.stopDatabase();
+        until(
+                "a start",
+                () -> status(standby).filter(s -> s.state().equals("starting")).isPresent());
+        client.patch(standby.open(), ConfigPatch.awaitReceipts(Optional.of(NAMES)));
+        awaitLoops(standby);
+        Files.delete(held);
+        oneStreamsFromTheOther();
+        awaitLoops(standby);
+
+        assertEquals("", awaited());
+    }
+
+    @Test
+    void it_is_told_when_its_city_stops_receiving() throws SQLException {
+        var nowhere = Estate.Upstream.NOWHERE;
+        client.patch(standby.open(), ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));
+        awaitLoops(standby);
+
+        assertEquals(NAMES, awaited());
+        client.patch(standby.open(), ConfigPatch.follow("127.0.0.1", primary.port(), Optional.empty()));
+    }
+
+    @Test
+    void and_with_any_other_change() throws SQLException {
+        change(standby, "{'facts':{'changed':true}}");
+        awaitLoops(standby);
+
+        assertEquals(NAMES, awaited());
+    }
+
+    private static String awaited() throws SQLException {
+        return standby.ask("SHOW synchronous_standby_names").orElseThrow();
+    }
+}
