@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -84,9 +85,22 @@ public final class RealPatroni implements AutoCloseable {
     }
 
     /** Behind Patroni's back, which starts it again. */
-    void stopDatabase() throws IOException, SQLException {
-        Path pid = Path.of(ask("SHOW data_directory").orElseThrow(), "postmaster.pid");
-        run("kill", "-INT", Files.readAllLines(pid).getFirst());
+    void stopDatabase() {
+        run("kill", "-INT", Long.toString(postmaster().orElseThrow().pid()));
+    }
+
+    Path data() {
+        return home.resolve("data");
+    }
+
+    private Optional<ProcessHandle> postmaster() {
+        try (Stream<String> lines = Files.lines(data().resolve("postmaster.pid"))) {
+            return lines.findFirst().map(Long::valueOf).flatMap(ProcessHandle::of);
+        } catch (NoSuchFileException stopped) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Has the REST interface speak TLS from now on, and ask for client certificates of this authority as {@code verifyClient} says. */
@@ -205,8 +219,10 @@ public final class RealPatroni implements AutoCloseable {
         }
     }
 
+    /** Its database would outlive Patroni, and keep the port from the next class. */
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
+        postmaster().ifPresent(ProcessHandle::destroyForcibly);
     }
 }

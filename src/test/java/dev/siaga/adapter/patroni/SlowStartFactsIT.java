@@ -27,7 +27,7 @@ class SlowStartFactsIT extends TwoClusters {
 
     @BeforeEach
     void a_database_that_is_starting_is_not_told() throws IOException, SQLException {
-        Path held = Path.of(standby.ask("SHOW data_directory").orElseThrow(), "held");
+        Path held = standby.data().resolve("held");
         client.patch(standby.open(), ConfigPatch.awaitReceipts(Optional.empty()));
         change(standby, "{'standby_cluster':{'restore_command':'while [ -e held ]; do sleep 0.1; done; false'}}");
         awaitLoops(standby);

@@ -85,6 +85,8 @@ abstract class TwoClusters {
                         && status(standby)
                                 .filter(s -> s.role() == Role.STANDBY_LEADER && s.streams())
                                 .isPresent());
+        // A new cluster streams before it has stored its configuration, and refuses changes until then.
+        until("its configuration", () -> client.config(standby.open()) instanceof Answered);
     }
 
     /** As a planned move does it: the old primary first turns to the new one, which is then promoted. */
@@ -150,7 +152,8 @@ abstract class TwoClusters {
     }
 
     void change(RealPatroni member, String document) {
-        assertInstanceOf(Answered.class, client.putRight(member.open(), new Upkeep(document(document))));
+        var answer = client.putRight(member.open(), new Upkeep(document(document)));
+        assertInstanceOf(Answered.class, answer, answer::toString);
     }
 
     static ObjectNode document(String text) {
