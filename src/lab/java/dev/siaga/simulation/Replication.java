@@ -194,12 +194,7 @@ final class Replication {
                 primary.member.city.index == city
                         && estate.network.bothWays(city, standby.city.index)
                         && !estate.starved[standby.city.index]
-                        && primary.member
-                                .city
-                                .balancer
-                                .detour(standby.database)
-                                .filter(from -> from != primary)
-                                .isEmpty();
+                        && primary.member.city.balancer.detour(standby.database).orElse(primary) == primary;
         };
     }
 

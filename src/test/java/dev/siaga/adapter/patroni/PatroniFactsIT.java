@@ -103,9 +103,12 @@ class PatroniFactsIT extends TwoClusters {
     void aSlotOfAPrimaryClusterHoldsNoLogInAStandbyCityAndIsThereFromThePromotionOn() throws Exception {
         for (RealPatroni one : List.of(primary, standby)) {
             change(one, "{'slots':{'everywhere':{'type':'physical'}}}");
-            client.putRight(
-                    one.open(),
-                    Upkeep.of(bytes(configuration(one)), Set.of("marked")).orElseThrow());
+            until("the slot", () -> configuration(one).path("slots").has("everywhere"));
+            change(
+                    one,
+                    Upkeep.of(bytes(configuration(one)), Set.of("marked"))
+                            .orElseThrow()
+                            .document());
         }
         until(
                 "slots",
@@ -153,8 +156,8 @@ class PatroniFactsIT extends TwoClusters {
                                     .orElseThrow()
                                     .compareTo(written)
                             > 0);
-            client.patch(primary.open(), ConfigPatch.follow("127.0.0.1", standby.port(), Optional.empty()));
-            client.patch(standby.open(), ConfigPatch.promote());
+            change(primary, ConfigPatch.follow("127.0.0.1", standby.port(), Optional.empty()));
+            change(standby, ConfigPatch.promote());
 
             until("the lock", () -> client.isPrimary(standby.open()).equals(new Answered<>(true)));
             MemberStatus promoting = status(standby).orElseThrow();
@@ -168,12 +171,12 @@ class PatroniFactsIT extends TwoClusters {
     @Test
     void commitsWaitForAMemberOfAnotherClusterByItsName() {
         String follower = standby.scope() + "-0";
-        client.patch(primary.open(), ConfigPatch.awaitReceipts(Optional.of("ANY 1 (\"%s\")".formatted(follower))));
+        change(primary, ConfigPatch.awaitReceipts(Optional.of("ANY 1 (\"%s\")".formatted(follower))));
         until(
                 "its receipt to count",
                 () -> status(primary).orElseThrow().counted().equals(Set.of(follower)));
 
-        client.patch(primary.open(), ConfigPatch.awaitReceipts(Optional.empty()));
+        change(primary, ConfigPatch.awaitReceipts(Optional.empty()));
         until("nobody's to count", () -> status(primary).orElseThrow().counted().isEmpty());
         assertEquals(Set.of(follower), status(primary).orElseThrow().followers());
     }
@@ -182,13 +185,13 @@ class PatroniFactsIT extends TwoClusters {
     @Test
     void whoIsToFollowNobodyReceivesNothingOnceTheLockWasRenewedThreeTimes() throws Exception {
         var nowhere = Estate.Upstream.NOWHERE;
-        client.patch(standby.open(), ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));
+        change(standby, ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));
         awaitLoops(standby);
 
         assertEquals(Optional.empty(), standby.ask("SELECT status FROM pg_stat_wal_receiver"));
         assertTrue(standby.ask("SHOW primary_conninfo").orElseThrow().contains("port=" + nowhere.port()));
         assertFalse(status(standby).orElseThrow().streams());
-        client.patch(standby.open(), ConfigPatch.follow("127.0.0.1", primary.port(), Optional.empty()));
+        change(standby, ConfigPatch.follow("127.0.0.1", primary.port(), Optional.empty()));
         oneStreamsFromTheOther();
     }
 

@@ -28,7 +28,7 @@ class SlowStartFactsIT extends TwoClusters {
     @BeforeEach
     void a_database_that_is_starting_is_not_told() throws IOException, SQLException {
         Path held = standby.data().resolve("held");
-        client.patch(standby.open(), ConfigPatch.awaitReceipts(Optional.empty()));
+        change(standby, ConfigPatch.awaitReceipts(Optional.empty()));
         change(standby, "{'standby_cluster':{'restore_command':'while [ -e held ]; do sleep 0.1; done; false'}}");
         awaitLoops(standby);
 
@@ -37,7 +37,7 @@ class SlowStartFactsIT extends TwoClusters {
         until(
                 "a start",
                 () -> status(standby).filter(s -> s.state().equals("starting")).isPresent());
-        client.patch(standby.open(), ConfigPatch.awaitReceipts(Optional.of(NAMES)));
+        change(standby, ConfigPatch.awaitReceipts(Optional.of(NAMES)));
         awaitLoops(standby);
         Files.delete(held);
         oneStreamsFromTheOther();
@@ -49,11 +49,11 @@ class SlowStartFactsIT extends TwoClusters {
     @Test
     void it_is_told_when_its_city_stops_receiving() throws SQLException {
         var nowhere = Estate.Upstream.NOWHERE;
-        client.patch(standby.open(), ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));
+        change(standby, ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));
         awaitLoops(standby);
 
         assertEquals(NAMES, awaited());
-        client.patch(standby.open(), ConfigPatch.follow("127.0.0.1", primary.port(), Optional.empty()));
+        change(standby, ConfigPatch.follow("127.0.0.1", primary.port(), Optional.empty()));
     }
 
     @Test

@@ -91,11 +91,11 @@ abstract class TwoClusters {
 
     /** As a planned move does it: the old primary first turns to the new one, which is then promoted. */
     void handOver(ObjectNode old) {
-        assertInstanceOf(Answered.class, client.putRight(primary.open(), new Upkeep(old)));
+        change(primary, old);
         until(
                 "no primary",
                 () -> !client.isPrimary(primary.open()).equals(new Answered<>(true)) && !is(primary, Role.PRIMARY));
-        assertInstanceOf(Answered.class, client.patch(standby.open(), ConfigPatch.promote()));
+        change(standby, ConfigPatch.promote());
         until("the new primary", () -> is(standby, Role.PRIMARY));
         swap();
     }
@@ -152,7 +152,21 @@ abstract class TwoClusters {
     }
 
     void change(RealPatroni member, String document) {
-        var answer = client.putRight(member.open(), new Upkeep(document(document)));
+        change(member, document(document));
+    }
+
+    void change(RealPatroni member, ConfigPatch patch) {
+        change(member, patch.document());
+    }
+
+    /** Patroni answers with a conflict until its watch has shown it the change before. */
+    void change(RealPatroni member, ObjectNode document) {
+        var answer = Patience.untilFound(
+                "an answer that is no conflict",
+                PATIENCE,
+                () -> Optional.of(client.putRight(member.open(), new Upkeep(document)))
+                        .filter(said -> !(said instanceof PatroniAnswer.Conflict)),
+                () -> "");
         assertInstanceOf(Answered.class, answer, answer::toString);
     }
 
