@@ -54,12 +54,7 @@ enum Fault {
     BALANCER_LATE;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
-    static final List<Fault> OF_THE_TESTS = before(STALE_LEADER);
-
-    /** Those that there were before this one: it stands behind them. */
-    static List<Fault> before(Fault later) {
-        return List.of(values()).subList(0, later.ordinal());
-    }
+    static final List<Fault> OF_THE_TESTS = upTo(UNDUE_PROMOTION);
 
     /** Those that there were when this one was the last. */
     static List<Fault> upTo(Fault last) {

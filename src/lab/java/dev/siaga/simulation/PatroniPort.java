@@ -58,6 +58,12 @@ final class PatroniPort extends PatroniClient {
         return new PatroniAnswer.Unreachable<>("no answer", true);
     }
 
+    /** Of an order: whoever gave it waits all that time. */
+    private <T> PatroniAnswer<T> waitedInVain() {
+        world().running.sleep(READ_TIMEOUT);
+        return new PatroniAnswer.Unreachable<>("no answer", true);
+    }
+
     @Override
     public PatroniAnswer<MemberStatus> status(PatroniMember member) {
         threads.takes(world().between(World.MS, 10 * World.MS));
@@ -149,8 +155,7 @@ final class PatroniPort extends PatroniClient {
     public PatroniAnswer<PatroniConfig> patch(PatroniMember member, ConfigPatch patch) {
         Optional<Member> asked = asked(member);
         if (asked.isEmpty()) {
-            world().running.sleep(READ_TIMEOUT);
-            return new PatroniAnswer.Unreachable<>("no answer", true);
+            return waitedInVain();
         }
         SimKube kube = city.kube;
         Optional<Written> written = kube.patronis(() -> kube.configure(changed(kube.config, patch)), READ_TIMEOUT);
@@ -200,8 +205,7 @@ final class PatroniPort extends PatroniClient {
     public PatroniAnswer<Boolean> restartReplica(PatroniMember member) {
         Optional<Postgres> asked = asked(member).map(m -> m.database).filter(database -> !database.frozen);
         if (asked.isEmpty()) {
-            world().running.sleep(READ_TIMEOUT);
-            return new PatroniAnswer.Unreachable<>("no answer", true);
+            return waitedInVain();
         }
         Postgres database = asked.get();
         if (!city.balancer.everLedTo(database)) {

@@ -62,7 +62,7 @@ class SimulationTest {
                         130124615L,
                         130380128L,
                         140474873L),
-                Fault.before(Fault.SLOW_DATABASES));
+                Fault.upTo(Fault.STALE_LEADER));
     }
 
     /** The quorum is set back while cities have no power: what an operator knows of it, it knows from before it was started. */

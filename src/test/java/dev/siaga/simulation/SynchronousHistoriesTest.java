@@ -30,7 +30,7 @@ class SynchronousHistoriesTest {
     /** Each found a fault that is fixed since. */
     @Test
     void histories_that_broke_once_hold_every_invariant() {
-        List<Fault> foundWith = Fault.before(Fault.LOG_SPOILT);
+        List<Fault> foundWith = Fault.upTo(Fault.ETCD_FULL);
         Histories.hold(3, Estate.Commits.WAIT, List.of(17L, 29L, 30L, 1079L, 1197L), foundWith);
         Histories.hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(30012947L), foundWith);
     }
