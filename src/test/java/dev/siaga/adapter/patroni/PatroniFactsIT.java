@@ -104,11 +104,7 @@ class PatroniFactsIT extends TwoClusters {
         for (RealPatroni one : List.of(primary, standby)) {
             change(one, "{'slots':{'everywhere':{'type':'physical'}}}");
             until("the slot", () -> configuration(one).path("slots").has("everywhere"));
-            change(
-                    one,
-                    Upkeep.of(bytes(configuration(one)), Set.of("marked"))
-                            .orElseThrow()
-                            .document());
+            change(one, Upkeep.of(bytes(configuration(one)), Set.of("marked")).orElseThrow());
         }
         until(
                 "slots",

@@ -91,7 +91,7 @@ abstract class TwoClusters {
 
     /** As a planned move does it: the old primary first turns to the new one, which is then promoted. */
     void handOver(ObjectNode old) {
-        change(primary, old);
+        change(primary, new Upkeep(old));
         until(
                 "no primary",
                 () -> !client.isPrimary(primary.open()).equals(new Answered<>(true)) && !is(primary, Role.PRIMARY));
@@ -152,20 +152,23 @@ abstract class TwoClusters {
     }
 
     void change(RealPatroni member, String document) {
-        change(member, document(document));
+        change(member, new Upkeep(document(document)));
     }
 
     void change(RealPatroni member, ConfigPatch patch) {
-        change(member, patch.document());
+        untilTaken(() -> client.patch(member.open(), patch));
+    }
+
+    void change(RealPatroni member, Upkeep upkeep) {
+        untilTaken(() -> client.putRight(member.open(), upkeep));
     }
 
     /** Patroni answers with a conflict until its watch has shown it the change before. */
-    void change(RealPatroni member, ObjectNode document) {
+    private static void untilTaken(Callable<PatroniAnswer<PatroniConfig>> change) {
         var answer = Patience.untilFound(
                 "an answer that is no conflict",
                 PATIENCE,
-                () -> Optional.of(client.putRight(member.open(), new Upkeep(document)))
-                        .filter(said -> !(said instanceof PatroniAnswer.Conflict)),
+                () -> Optional.of(change.call()).filter(said -> !(said instanceof PatroniAnswer.Conflict)),
                 () -> "");
         assertInstanceOf(Answered.class, answer, answer::toString);
     }
