@@ -34,6 +34,8 @@ public class Adoptions {
     private OptionalLong begunAt = OptionalLong.empty();
     /** When the last round of renewals began that was slow. */
     private OptionalLong slowRound = OptionalLong.empty();
+    /** From then on the next round of renewals is late. */
+    private OptionalLong lateAt = OptionalLong.empty();
     /** Until then none begins. */
     private OptionalLong calmAt = OptionalLong.empty();
 
@@ -43,11 +45,17 @@ public class Adoptions {
             fallBehind(now);
         }
         boolean calm = calmAt.isEmpty() || now - calmAt.getAsLong() >= 0;
-        if (calm && underWay.size() < atOnce) {
+        if (calm && !roundIsLate(now) && underWay.size() < atOnce) {
             underWay.putIfAbsent(estate, now);
             begunAt = OptionalLong.of(now);
         }
         return underWay.containsKey(estate);
+    }
+
+    /** A first permit would then be nearly over when it is written. After long, there may be none to renew any more. */
+    private boolean roundIsLate(long now) {
+        long late = now - lateAt.orElse(now);
+        return late > 0 && late < GIVEN.toNanos();
     }
 
     /**
@@ -57,12 +65,13 @@ public class Adoptions {
      */
     synchronized void renewed(EstateKey estate, Duration took, Duration every, long now) {
         renewedAt.put(estate, now);
+        long round = now - took.toNanos();
+        lateAt = OptionalLong.of(round + every.multipliedBy(3).dividedBy(2).toNanos());
         boolean begun = underWay.remove(estate) != null;
         if (took.multipliedBy(3).compareTo(every.multipliedBy(2)) > 0) {
             renewedAt.values().removeIf(last -> now - last > GIVEN.toNanos());
             boolean unexplained = begunAt.isEmpty()
                     || now - begunAt.getAsLong() > every.multipliedBy(2).toNanos();
-            long round = now - took.toNanos();
             boolean full = unexplained && followsSlowRound(round, every);
             slowRound = OptionalLong.of(round);
             rest(now, full ? Longer.of(every, FULL.multipliedBy(renewedAt.size())) : every);

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -57,19 +58,19 @@ final class RenewalRounds {
             if (now - renewedAt.getOrDefault(lease, now - every.toNanos()) >= every.toNanos()) {
                 renewedAt.put(lease, now);
                 // The session is renewed also when no estate is due: the next permit is counted from it.
-                List<EstateRuntime> due = members.stream()
-                        .filter(estate -> permitted(estate) || estate.looks().renewalDue(lease))
-                        .toList();
+                Predicate<EstateRuntime> due =
+                        estate -> permitted(estate) || estate.looks().renewalDue(lease);
                 renew(
                         crowd,
                         lease,
+                        members,
                         due,
-                        () -> session(timing, due)
-                                .map(proof -> crowd.many() ? fresh(proof, clock.nanoTime(), timing, due) : proof));
+                        () -> session(timing, members)
+                                .map(proof -> crowd.many() ? fresh(proof, clock.nanoTime(), timing, members) : proof));
             } else if (members.stream().anyMatch(this::isNew)) {
                 List<EstateRuntime> arrived =
                         members.stream().filter(this::isNew).toList();
-                renew(crowd, lease, arrived, () -> session(timing, arrived));
+                renew(crowd, lease, arrived, _ -> true, () -> session(timing, arrived));
             }
         });
     }
@@ -88,17 +89,28 @@ final class RenewalRounds {
                 && estate.looks().lookedWithin(estate.estate().timing().permit());
     }
 
+    /**
+     * Who is due is asked once the quorum has answered, which may take seconds. A first permit that was written
+     * meanwhile is counted from the answer before, and needs this round.
+     */
     private void renew(
-            Crowd crowd, Duration lease, List<EstateRuntime> members, Supplier<Optional<Sessions.Proof>> proof) {
-        members.stream().filter(this::isNew).forEach(begun::add);
+            Crowd crowd,
+            Duration lease,
+            List<EstateRuntime> members,
+            Predicate<EstateRuntime> isDue,
+            Supplier<Optional<Sessions.Proof>> proof) {
+        members.stream().filter(isDue).filter(this::isNew).forEach(begun::add);
         // Once the session has ended there is nothing left to save, and much to tell.
         Executor ahead =
                 crowd.many() && sessions.current(lease).isPresent() ? RightOfWay.OF_RENEWALS::take : Runnable::run;
-        ahead.execute(() -> proof.get()
-                .ifPresentOrElse(
-                        session -> RenewalOrder.of(members).forEach(estate -> renew(estate, session, ahead)),
-                        () -> sessions.refusal(lease)
-                                .ifPresent(why -> members.forEach(estate -> keeper.unproven(estate, why)))));
+        ahead.execute(() -> {
+            Optional<Sessions.Proof> proven = proof.get();
+            List<EstateRuntime> due = members.stream().filter(isDue).toList();
+            proven.ifPresentOrElse(
+                    session -> RenewalOrder.of(due).forEach(estate -> renew(estate, session, ahead)),
+                    () -> sessions.refusal(lease)
+                            .ifPresent(why -> due.forEach(estate -> keeper.unproven(estate, why))));
+        });
     }
 
     /**

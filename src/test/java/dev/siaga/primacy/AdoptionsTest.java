@@ -43,6 +43,7 @@ class AdoptionsTest {
         });
 
         adoptions.fallBehind(0);
+        roundAt(9);
 
         assertEquals(0, IntStream.range(100, 200).filter(n -> begins(n, 9)).count());
         assertEquals(4, IntStream.range(100, 200).filter(n -> begins(n, 10)).count());
@@ -58,6 +59,7 @@ class AdoptionsTest {
         renews(3, Duration.ofSeconds(2).plusMillis(1));
 
         assertFalse(begins(10, 2));
+        roundAt(3);
         assertEquals(7, IntStream.range(10, 100).filter(n -> begins(n, 3)).count());
     }
 
@@ -82,6 +84,30 @@ class AdoptionsTest {
 
         assertFalse(begins(4, 16));
         assertTrue(begins(4, 26));
+    }
+
+    @Test
+    void none_begins_while_the_next_round_of_renewals_is_late() {
+        roundAt(0);
+        assertTrue(begins(1, 4));
+        assertFalse(begins(2, 5));
+
+        roundAt(6);
+        assertTrue(begins(2, 6));
+    }
+
+    @Test
+    void an_operator_that_has_no_permit_any_more_takes_estates_up_again() {
+        roundAt(0);
+
+        assertFalse(begins(1, 19));
+        assertTrue(begins(1, 20));
+    }
+
+    /** A quick one. */
+    private void roundAt(int second) {
+        adoptions.renewed(
+                estate(0), Duration.ZERO, EVERY, Duration.ofSeconds(second).toNanos());
     }
 
     private void renews(int number, Duration took) {
@@ -117,6 +143,7 @@ class AdoptionsTest {
     void a_round_that_is_slow_now_and_then_holds_up_the_next_estate_for_one_round() {
         slowRound(0);
         slowRound(9);
+        roundAt(12);
 
         assertFalse(begins(0, 14));
         assertTrue(begins(0, 15));

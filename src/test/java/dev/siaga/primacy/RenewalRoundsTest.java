@@ -8,6 +8,7 @@ import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.Sessions;
+import dev.siaga.rules.failover.Permit;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ class RenewalRoundsTest {
             var proof = new Proof(7, clock.now(), clock.nanoTime());
             clock.passes(answeredAfter);
             answeredAfter = Duration.ZERO;
+            meanwhile.run();
             return Optional.of(proof);
         }
     };
@@ -41,6 +43,7 @@ class RenewalRoundsTest {
     };
     private final RenewalRounds rounds = new RenewalRounds(sessions, keeper, new Refusals(new SimpleMeterRegistry()));
     private Duration answeredAfter = Duration.ZERO;
+    private Runnable meanwhile = () -> {};
 
     /** A first permit is counted from the session's last renewal: after an old one it would end almost at once. */
     @Test
@@ -55,6 +58,18 @@ class RenewalRoundsTest {
         }
 
         assertEquals(List.of(0L, 2L, 4L), keptAliveAt);
+    }
+
+    @Test
+    void an_estate_that_was_taken_up_while_the_quorum_was_asked_is_renewed_in_that_round() {
+        EstateRuntime estate = GivenEstate.at(clock);
+        estate.looks().leavesLine(true);
+        estate.looks().renewing();
+        meanwhile = () -> estate.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(2)));
+
+        rounds.turn(List.of(estate));
+
+        await().until(() -> countedFrom.contains(0L));
     }
 
     @Test
