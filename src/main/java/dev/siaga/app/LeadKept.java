@@ -1,5 +1,6 @@
 package dev.siaga.app;
 
+import dev.siaga.operator.Lead;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quarkus.runtime.ShutdownEvent;
@@ -59,10 +60,7 @@ class LeadKept implements HealthCheck {
 
     private boolean answers() {
         try {
-            client.leases()
-                    .inNamespace(namespace)
-                    .withName(LeaderElection.LEASE)
-                    .get();
+            client.leases().inNamespace(namespace).withName(Lead.LEASE).get();
             return true;
         } catch (KubernetesClientException e) {
             return false;

@@ -21,7 +21,6 @@ import org.eclipse.microprofile.health.Liveness;
  */
 @Singleton
 class LeaderElection {
-    static final String LEASE = "siaga-leader";
     private static final int FIRST = 1;
 
     @Produces
@@ -31,7 +30,7 @@ class LeaderElection {
             Lead lead,
             @ConfigProperty(name = "siaga.namespace") String namespace,
             @ConfigProperty(name = "siaga.leader.lease", defaultValue = "10S") Duration lease) {
-        return LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(LEASE)
+        return LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(Lead.LEASE)
                 .withLeaseNamespace(namespace)
                 .withLeaseDuration(lease)
                 .withRenewDeadline(lease.multipliedBy(7).dividedBy(10))

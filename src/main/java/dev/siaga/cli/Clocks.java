@@ -1,15 +1,19 @@
 package dev.siaga.cli;
 
 import dev.siaga.estate.EstateKey;
+import dev.siaga.fence.Permits;
+import dev.siaga.operator.Lead;
+import dev.siaga.rules.failover.Permit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -18,19 +22,50 @@ import java.util.Optional;
  */
 final class Clocks {
     private static final Duration RESOLUTION = Duration.ofSeconds(1);
+    private static final List<String> OF_LOCK = List.of("metadata", "annotations", "renewTime");
+    private static final List<String> OF_LEASE = List.of("spec", "renewTime");
 
     private Clocks() {}
 
-    static Duration skew(Cluster cluster, EstateKey key, PatroniObjects patroni) {
+    /** @param operators the operators' namespace */
+    static Duration skew(Cluster cluster, EstateKey key, PatroniObjects patroni, String operators) {
         HasMetadata lock = patroni.lock()
                 .orElseThrow(() -> new Problem("nobody holds Patroni's lock, so nothing shows the time of its clock"));
-        Lease permit = cluster.find(Lease.class, key.permitName())
-                .filter(lease -> lease.getSpec().getRenewTime() != null)
-                .orElseThrow(
-                        () -> new Problem("there is no permit, so nothing shows the time of the operator's clock"));
+        Lease lease = lead(cluster, operators)
+                .filter(Clocks::tellsTime)
+                .or(() -> cluster.find(Lease.class, key.permitName())
+                        .filter(Clocks::tellsTime)
+                        .filter(Clocks::isRenewed))
+                .orElseThrow(() -> new Problem(
+                        "nothing shows the time of the operator's clock: the Lease %s in %s is missing, or you may not get it"
+                                .formatted(Lead.LEASE, operators)));
         Instant patroniSays = time(lock.getMetadata().getAnnotations().get("renewTime"));
-        Instant operatorSays = permit.getSpec().getRenewTime().toInstant();
-        return skew(patroniSays, written(lock.getMetadata()), operatorSays, written(permit.getMetadata()));
+        Instant operatorSays = lease.getSpec().getRenewTime().toInstant();
+        return skew(patroniSays, written(lock, OF_LOCK), operatorSays, written(lease, OF_LEASE));
+    }
+
+    /** Empty also for who may only see the estate's namespace. */
+    private static Optional<Lease> lead(Cluster cluster, String operators) {
+        try {
+            return Optional.ofNullable(cluster.asked(
+                    Lease.class,
+                    () -> cluster.client()
+                            .leases()
+                            .inNamespace(operators)
+                            .withName(Lead.LEASE)
+                            .get()));
+        } catch (Problem _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean tellsTime(Lease lease) {
+        return lease.getSpec() != null && lease.getSpec().getRenewTime() != null;
+    }
+
+    /** A permit that was ended is dated back, and that of a standby city may be months old. */
+    private static boolean isRenewed(Lease permit) {
+        return Permits.parse(permit) instanceof Permit.Primary held && !held.closed();
     }
 
     static Duration skew(Instant one, Instant oneWritten, Instant other, Instant otherWritten) {
@@ -48,15 +83,23 @@ final class Clocks {
         }
     }
 
-    /** When it was last changed, by the API server's clock. */
-    private static Instant written(ObjectMeta meta) {
-        return Optional.ofNullable(meta.getManagedFields()).stream()
+    /** When whoever set this field wrote last, by the API server's clock. Others may have changed other fields since. */
+    private static Instant written(HasMetadata object, List<String> field) {
+        return Optional.ofNullable(object.getMetadata().getManagedFields()).stream()
                 .flatMap(List::stream)
+                .filter(entry ->
+                        entry.getFieldsV1() != null && has(entry.getFieldsV1().getAdditionalProperties(), field))
                 .map(ManagedFieldsEntry::getTime)
-                .filter(time -> time != null)
+                .filter(Objects::nonNull)
                 .map(Instant::parse)
                 .max(Comparator.naturalOrder())
-                .orElseThrow(
-                        () -> new Problem("the API server doesn't say when %s was written".formatted(meta.getName())));
+                .orElseThrow(() -> new Problem("the API server doesn't say when %s was written"
+                        .formatted(object.getMetadata().getName())));
+    }
+
+    private static boolean has(Map<?, ?> fields, List<String> path) {
+        return path.isEmpty()
+                || fields.get("f:" + path.getFirst()) instanceof Map<?, ?> below
+                        && has(below, path.subList(1, path.size()));
     }
 }

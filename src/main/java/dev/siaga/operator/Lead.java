@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 @Singleton
 public class Lead {
+    /** Names the replica that leads. It stands in the operator's own namespace. */
+    public static final String LEASE = "siaga-leader";
+
     private enum State {
         /** There is no election: the only replica acts. */
         ALONE,

@@ -10,6 +10,7 @@ import dev.siaga.lab.SingleCity;
 import dev.siaga.lab.Spread;
 import dev.siaga.lab.estate.Verdict;
 import dev.siaga.lab.slo.Usage;
+import dev.siaga.operator.Lead;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,6 @@ public final class StartBenchMain {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration LOOK_EVERY = Duration.ofMillis(10);
     private static final Duration SETTLE = Duration.ofSeconds(10);
-    private static final String LEASE = "siaga-leader";
 
     private enum Kind {
         JVM,
@@ -167,7 +167,7 @@ public final class StartBenchMain {
 
     /** Nobody waits for the lease of the one before. */
     private void forgetLeader() {
-        city.client().leases().inNamespace("siaga-system").withName(LEASE).delete();
+        city.client().leases().inNamespace("siaga-system").withName(Lead.LEASE).delete();
     }
 
     private static double anonymous(Container operator) throws IOException {

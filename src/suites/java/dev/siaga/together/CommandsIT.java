@@ -8,6 +8,7 @@ import org.junit.platform.suite.api.Suite;
 @SelectClasses(
         names = {
             "dev.siaga.cli.DoctorIT",
+            "dev.siaga.cli.ClocksIT",
             "dev.siaga.cli.CliIT",
             "dev.siaga.cli.FenceIT",
             "dev.siaga.cli.LauncherIT",
