@@ -67,11 +67,13 @@ public final class PositionArrivals {
     /** The latest position that has been known for so long, or else the earliest; empty while nothing is known of the primary. */
     synchronized Optional<Lsn> knownFor(Duration time) {
         long then = nanoTime.getAsLong() - time.toNanos();
-        return marks.reversed().stream()
-                .filter(mark -> mark.from() - then <= 0)
-                .findFirst()
-                .or(() -> Optional.ofNullable(marks.peekFirst()))
-                .map(Mark::position);
+        for (Iterator<Mark> newestFirst = marks.descendingIterator(); newestFirst.hasNext(); ) {
+            Mark mark = newestFirst.next();
+            if (mark.from() - then <= 0 || !newestFirst.hasNext()) {
+                return Optional.of(mark.position());
+            }
+        }
+        return Optional.empty();
     }
 
     /** What the primary had, and how long before the last that is known of it, oldest first; no older than this. */

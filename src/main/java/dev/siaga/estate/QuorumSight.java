@@ -228,7 +228,8 @@ public final class QuorumSight {
                 .or(() -> writes.refusal(isNew()));
     }
 
-    synchronized Quorum quorum(Timing timing) {
+    /** This part of a snapshot, which costs much less than all of it. */
+    public synchronized Quorum quorum(Timing timing) {
         return unreachable()
                 .map(Quorum.class::cast)
                 .orElseGet(() -> new Quorum.Reachable(

@@ -73,7 +73,7 @@ class EstateSights {
         Readiness readiness = estate.readiness().told(seen);
         EstateKey key = estate.key();
         boolean silent = seen.quorum() instanceof Quorum.Unreachable;
-        CourseMemory course = follow(key, seen);
+        CourseMemory course = follow(key, seen.quorum(), now);
         return new EstateLine(
                 key.namespace(),
                 key.policy(),
@@ -97,16 +97,18 @@ class EstateSights {
 
     /** A city may be chosen between two looks of the page: this one costs little, and nothing is drawn. */
     synchronized void follow(Instant now) {
-        estates.all().forEach(estate -> follow(estate.key(), estate.snapshot(now)));
+        estates.all()
+                .forEach(estate -> follow(
+                        estate.key(), estate.sight().quorum(estate.estate().timing()), now));
     }
 
-    private CourseMemory follow(EstateKey key, Snapshot seen) {
+    private CourseMemory follow(EstateKey key, Quorum quorum, Instant now) {
         CourseMemory course = courses.computeIfAbsent(key, _ -> new CourseMemory());
-        if (seen.quorum() instanceof Quorum.Reachable q && q.epoch().isPresent()) {
+        if (quorum instanceof Quorum.Reachable q && q.epoch().isPresent()) {
             if (q.holder().isEmpty()) {
-                course.vacant(seen.now().minus(q.holderGoneFor()));
+                course.vacant(now.minus(q.holderGoneFor()));
             } else if (q.holds(q.epoch().get().city())) {
-                course.held(q.epoch().get().epoch(), q.epoch().get().since(), seen.now());
+                course.held(q.epoch().get().epoch(), q.epoch().get().since(), now);
             }
         }
         return course;

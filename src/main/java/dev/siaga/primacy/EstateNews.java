@@ -100,7 +100,7 @@ class EstateNews {
     private final PrimacyMetrics metrics;
     private final SimpleInboundEventSource<FailoverPolicy> events = new SimpleInboundEventSource<>("news");
     private final Map<EstateKey, Seen> seen = new ConcurrentHashMap<>();
-    /** When those that rest among many were judged last. */
+    /** When those that rest or wait among many were judged last. */
     private final Map<EstateKey, Long> judgedAt = new ConcurrentHashMap<>();
 
     private boolean all;
@@ -167,6 +167,16 @@ class EstateNews {
             judgedAt.remove(estate.key());
             return false;
         }
+        return judgedLately(estate);
+    }
+
+    /** One that waits to be taken up has no permit to lose, and hundreds of them would cost others theirs. */
+    private boolean waitsAmongMany(EstateRuntime estate) {
+        return estate.looks().inLine() && crowd.putsBehind(estate);
+    }
+
+    /** If not, it is judged now. */
+    private boolean judgedLately(EstateRuntime estate) {
         long time = estate.clock().nanoTime();
         Long last = judgedAt.get(estate.key());
         if (last != null && time - last < JUDGED_AT_REST.toNanos()) {
@@ -178,8 +188,12 @@ class EstateNews {
 
     /** Whether anything is otherwise than at the last call. */
     boolean isNew(EstateRuntime estate) {
+        boolean waits = waitsAmongMany(estate);
+        if (waits && judgedLately(estate)) {
+            return false;
+        }
         Snapshot now = estate.snapshot(estate.clock().now());
-        if (restsAmongMany(estate, now)) {
+        if (!waits && restsAmongMany(estate, now)) {
             return false;
         }
         metrics.see(estate, now);

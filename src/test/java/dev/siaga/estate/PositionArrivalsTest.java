@@ -54,6 +54,18 @@ class PositionArrivalsTest {
         assertEquals(Optional.of(new Lag(Duration.ofSeconds(8), true)), arrivals.lag(new Lsn(99)));
     }
 
+    @Test
+    void whatHasBeenKnownForSomeTimeIsTheLatestOfThenOrElseTheEarliest() {
+        assertEquals(Optional.empty(), arrivals.knownFor(Duration.ZERO));
+        at(0, 100);
+        at(4, 200);
+        at(8, 300);
+
+        assertEquals(Optional.of(new Lsn(300)), arrivals.knownFor(Duration.ZERO));
+        assertEquals(Optional.of(new Lsn(200)), arrivals.knownFor(Duration.ofSeconds(4)));
+        assertEquals(Optional.of(new Lsn(100)), arrivals.knownFor(Duration.ofMinutes(1)));
+    }
+
     /** Nobody writes without a holder: what the standbys lack grows no older. */
     @Test
     void withoutRenewalsNothingAges() {

@@ -22,7 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Jakarta is primary of an estate at rest. */
+/** Jakarta runs the primary of an estate at rest, or of one that waits to be taken up. */
 class NewsAmongManyTest {
     private static final Map<String, String> HELD = Map.of("holder", holder(JAKARTA, 1), "epoch", epoch(JAKARTA, 1));
 
@@ -30,13 +30,24 @@ class NewsAmongManyTest {
     private final EstateRuntime estate = GivenEstate.at(clock);
 
     private EstateNews among(int estates) {
+        GivenEstate.hears(estate, HELD);
+        estate.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(6)));
+        return news(estates);
+    }
+
+    private EstateNews inLine() {
+        GivenEstate.hears(estate, Map.of());
+        estate.permitSeen(new Permit.Absent());
+        estate.looks().leavesLine(true);
+        return news(31);
+    }
+
+    private EstateNews news(int estates) {
         Map<EstateKey, EstateRuntime> all = new HashMap<>(Map.of(estate.key(), estate));
         while (all.size() < estates) {
             var key = new EstateKey("shop-" + all.size(), "orders");
             all.put(key, GivenEstate.of(key, JAKARTA, clock));
         }
-        GivenEstate.hears(estate, HELD);
-        estate.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(6)));
         sees(Member.Role.PRIMARY);
         var news =
                 new EstateNews(new GivenEstates(all, clock), new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()));
@@ -91,6 +102,26 @@ class NewsAmongManyTest {
         EstateNews news = among(31);
 
         GivenEstate.hears(estate, Map.of("epoch", epoch(JAKARTA, 1)));
+
+        assertTrue(news.isNew(estate));
+    }
+
+    @Test
+    void one_that_waits_to_be_taken_up_has_its_news_two_seconds_later() {
+        EstateNews news = inLine();
+
+        sees(Member.Role.REPLICA);
+
+        assertFalse(news.isNew(estate));
+        clock.passes(Duration.ofSeconds(2));
+        assertTrue(news.isNew(estate));
+    }
+
+    @Test
+    void that_another_city_has_taken_it_up_is_news_at_once() {
+        EstateNews news = inLine();
+
+        GivenEstate.hears(estate, Map.of("holder", holder(BANDUNG, 1), "epoch", epoch(BANDUNG, 1)));
 
         assertTrue(news.isNew(estate));
     }
