@@ -4,6 +4,7 @@ metadata: {name: orders}
 spec:
   cities: [jakarta, bandung, surabaya]
   preferredPrimary: jakarta
+  lease: {duration: 40s, margin: 8s} # a busy API server notes a write late, which must not look like a wrong clock
 ---
 apiVersion: siaga.dev/v1alpha1
 kind: CityCluster

@@ -30,9 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClocksIT {
     private static final String NAMESPACE = "jakarta";
     private static final String OPERATORS = "siaga-system";
-    /** A busy API server notes a write late: only much more than that may count as a difference. */
-    private static final Duration MARGIN = Duration.ofSeconds(8);
-
     private static final Duration HOUR = Duration.ofHours(1);
 
     @TempDir
@@ -44,9 +41,6 @@ class ClocksIT {
     static void start() throws IOException {
         city = CliCity.start(folder);
         city.estate(NAMESPACE);
-        city.client().resource(city.policy(NAMESPACE)).patch(PatchContext.of(PatchType.JSON_MERGE), """
-                        {"spec": {"lease": {"duration": "40s", "margin": "%ds"}}}""".formatted(
-                        MARGIN.toSeconds()));
     }
 
     @AfterAll

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.cli.CliCity.Ran;
 import dev.siaga.estate.EstateMapping;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -65,23 +64,15 @@ class FenceIT {
     void the_permit_ends_and_a_fence_is_told_only_when_patroni_says_that_nobody_writes() {
         city.permit("jakarta", Instant.now().plusSeconds(3600));
         city.bind("jakarta");
-        HasMetadata renewal = city.patroni(
-                "jakarta",
-                "orders-db",
-                Map.of(
-                        "leader",
-                        "orders-db-0",
-                        "renewTime",
-                        Instant.now().plusSeconds(5).toString()));
-        await().atMost(SOON).until(() -> accepted(renewal));
+        await().atMost(SOON).until(FenceIT::mayRenew);
 
         assertRefused("not confirmed, so nothing was done", "jakarta", "--confirm", "bandung");
         assertRefused("leads to the cluster of jakarta", "bandung", "--confirm", "bandung");
-        assertTrue(accepted(renewal));
+        assertTrue(mayRenew());
         assertRefused(
                 "can't be seen from here", "jakarta", "--confirm", "jakarta", "--reason", "smoke", "--by", "Dewi");
 
-        await().atMost(SOON).until(() -> !accepted(renewal));
+        await().atMost(SOON).until(() -> !mayRenew());
         Lease permit = city.client()
                 .leases()
                 .inNamespace("jakarta")
@@ -121,9 +112,14 @@ class FenceIT {
                 .get(EstateMapping.BARRED);
     }
 
-    private static boolean accepted(HasMetadata object) {
+    /** The fence judges a renewal by the time that it carries. */
+    private static boolean mayRenew() {
+        var lock = Map.of("leader", "orders-db-0", "renewTime", Instant.now().toString());
         try {
-            city.client().resource(object).dryRun(true).create();
+            city.client()
+                    .resource(city.patroni("jakarta", "orders-db", lock))
+                    .dryRun(true)
+                    .create();
             return true;
         } catch (KubernetesClientException e) {
             return false;

@@ -76,9 +76,10 @@ class PrimacyAdmissionIT {
     @ParameterizedTest
     @EnumSource
     void whenNobodyRenewsThePermitTheLockCanNotBeRenewedFromItsEndOn(Lock lock) {
-        Instant until = Instant.now().plusSeconds(3);
+        Instant given = Instant.now();
+        Instant until = given.plusSeconds(3);
         city.permit(new Permit.Primary(2, until));
-        city.awaitVerdict(ALLOWED, lock, renewal(Instant.now()));
+        city.awaitVerdict(ALLOWED, lock, renewal(given));
 
         await().atMost(SOON)
                 .until(() -> !city.verdict(lock, renewal(Instant.now())).equals(ALLOWED));
