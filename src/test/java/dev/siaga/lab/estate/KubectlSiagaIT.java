@@ -44,7 +44,9 @@ class KubectlSiagaIT extends FaultScenario {
     @Fault("doctor")
     void the_doctor_finds_no_fault_in_the_estate_that_all_other_tests_trust() {
         for (City city : City.ALL) {
-            succeeded(siaga("doctor", "--context", city.name()));
+            Ran found = siaga("doctor", "--context", city.name());
+            succeeded(found);
+            assertTrue(found.out().contains("within lease.margin"), found.out());
         }
         Ran all = siaga("status", "--contexts");
         assertTrue(all.out().contains("all 3 that answered agree"), all.out() + all.err());
