@@ -47,13 +47,7 @@ final class Clocks {
     /** Empty also for who may only see the estate's namespace. */
     private static Optional<Lease> lead(Cluster cluster, String operators) {
         try {
-            return Optional.ofNullable(cluster.asked(
-                    Lease.class,
-                    () -> cluster.client()
-                            .leases()
-                            .inNamespace(operators)
-                            .withName(Lead.LEASE)
-                            .get()));
+            return cluster.find(Lease.class, operators, Lead.LEASE);
         } catch (Problem _) {
             return Optional.empty();
         }

@@ -105,12 +105,14 @@ record Cluster(String context, KubernetesClient client, String namespace) implem
 
     /** One object of any kind by its name; empty when there is none. */
     <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
+        return find(kind, namespace, name);
+    }
+
+    /** The same in another namespace, such as the operators'. */
+    <T extends HasMetadata> Optional<T> find(Class<T> kind, String where, String name) {
         return Optional.ofNullable(asked(
                 kind,
-                () -> client.resources(kind)
-                        .inNamespace(namespace)
-                        .withName(name)
-                        .get()));
+                () -> client.resources(kind).inNamespace(where).withName(name).get()));
     }
 
     /** Asks the API server, and says in words what it answered when that was no. */

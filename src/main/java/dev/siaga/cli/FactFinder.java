@@ -153,15 +153,7 @@ final class FactFinder {
     }
 
     private List<Deployment> byName(String operators) {
-        return Stream.ofNullable(cluster.asked(
-                        Deployment.class,
-                        () -> cluster.client()
-                                .apps()
-                                .deployments()
-                                .inNamespace(operators)
-                                .withName("siaga")
-                                .get()))
-                .toList();
+        return cluster.find(Deployment.class, operators, "siaga").stream().toList();
     }
 
     private List<Facts.Credentials> credentials(OperatorRights rights) {

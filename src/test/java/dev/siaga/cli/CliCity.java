@@ -216,6 +216,10 @@ final class CliCity implements AutoCloseable {
                 .create();
     }
 
+    HasMetadata lockRenewed(String namespace, Instant at) {
+        return patroni(namespace, "orders-db", Map.of("leader", "orders-db-0", "renewTime", at.toString()));
+    }
+
     /** Patroni's lock or configuration. */
     HasMetadata patroni(String namespace, String name, Map<String, String> annotations) {
         return new EndpointsBuilder()

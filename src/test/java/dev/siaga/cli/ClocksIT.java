@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,11 +49,7 @@ class ClocksIT {
 
     @BeforeEach
     void patroni_holds_its_lock() {
-        var annotations =
-                Map.of("leader", "orders-db-0", "renewTime", Instant.now().toString());
-        city.client()
-                .resource(city.patroni(NAMESPACE, "orders-db", annotations))
-                .create();
+        city.client().resource(city.lockRenewed(NAMESPACE, Instant.now())).create();
     }
 
     @AfterEach

@@ -55,16 +55,7 @@ class DoctorIT {
                         NAMESPACE, "orders-db-config", Map.of("initialize", "7", "config", CliCity.CONFIG)))
                 .create();
         city.permit(NAMESPACE, Instant.now().plusSeconds(13));
-        city.client()
-                .resource(city.patroni(
-                        NAMESPACE,
-                        "orders-db",
-                        Map.of(
-                                "leader",
-                                "orders-db-0",
-                                "renewTime",
-                                Instant.now().toString())))
-                .create();
+        city.client().resource(city.lockRenewed(NAMESPACE, Instant.now())).create();
         city.bind(NAMESPACE);
         city.member(NAMESPACE, 0, "node-a", "4.1.5");
         city.member(NAMESPACE, 1, "node-b", "4.1.5");

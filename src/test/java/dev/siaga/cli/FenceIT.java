@@ -114,10 +114,9 @@ class FenceIT {
 
     /** The fence judges a renewal by the time that it carries. */
     private static boolean mayRenew() {
-        var lock = Map.of("leader", "orders-db-0", "renewTime", Instant.now().toString());
         try {
             city.client()
-                    .resource(city.patroni("jakarta", "orders-db", lock))
+                    .resource(city.lockRenewed("jakarta", Instant.now()))
                     .dryRun(true)
                     .create();
             return true;
