@@ -1,6 +1,7 @@
 package dev.siaga.cli;
 
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.LocalCity;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.Lead;
 import dev.siaga.rules.failover.Permit;
@@ -28,14 +29,15 @@ final class Clocks {
     private Clocks() {}
 
     /** @param operators the operators' namespace */
-    static Duration skew(Cluster cluster, EstateKey key, PatroniObjects patroni, String operators) {
-        HasMetadata lock = patroni.lock()
+    static Duration skew(Cluster cluster, EstateKey key, LocalCity local, String operators) {
+        HasMetadata lock = new PatroniObjects(cluster, local)
+                .lock()
                 .orElseThrow(() -> new Problem("nobody holds Patroni's lock, so nothing shows the time of its clock"));
         Lease lease = lead(cluster, operators)
                 .filter(Clocks::tellsTime)
                 .or(() -> cluster.find(Lease.class, key.permitName())
                         .filter(Clocks::tellsTime)
-                        .filter(Clocks::isRenewed))
+                        .filter(permit -> isRenewed(permit, local)))
                 .orElseThrow(() -> new Problem(
                         "nothing shows the time of the operator's clock: the Lease %s in %s is missing, or you may not get it"
                                 .formatted(Lead.LEASE, operators)));
@@ -57,9 +59,12 @@ final class Clocks {
         return lease.getSpec() != null && lease.getSpec().getRenewTime() != null;
     }
 
-    /** A permit that was ended is dated back, and that of a standby city may be months old. */
-    private static boolean isRenewed(Lease permit) {
-        return Permits.parse(permit) instanceof Permit.Primary held && !held.closed();
+    /**
+     * A permit that was ended is dated back, and that of a standby city may be months old. Who bars a city by hand ends
+     * its permit, and leaves the role in it as it was.
+     */
+    private static boolean isRenewed(Lease permit, LocalCity local) {
+        return local.barred().isEmpty() && Permits.parse(permit) instanceof Permit.Primary held && !held.closed();
     }
 
     static Duration skew(Instant one, Instant oneWritten, Instant other, Instant otherWritten) {

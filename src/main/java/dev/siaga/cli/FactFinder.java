@@ -110,7 +110,7 @@ final class FactFinder {
                 conditions(),
                 systems(),
                 known(this::succession),
-                known(() -> Clocks.skew(cluster, key, patroni, operators)),
+                known(() -> Clocks.skew(cluster, key, local, operators)),
                 known(() -> new RenewalFigures(cluster, operators).read()),
                 known(() -> WayFacts.of(
                         cities,

@@ -54,6 +54,7 @@ class ClocksIT {
 
     @AfterEach
     void forget() {
+        assertEquals(0, city.run("fence", "jakarta", "--lift").code());
         lock().delete();
         permit().delete();
         city.client().leases().inNamespace(OPERATORS).withName(Lead.LEASE).delete();
@@ -85,6 +86,16 @@ class ClocksIT {
 
         city.permitUntil(NAMESPACE, Instant.now().plusSeconds(13));
         assertEquals("GOOD", verdict());
+    }
+
+    @Test
+    void a_permit_that_was_ended_by_hand_shows_no_clock() {
+        city.permit(NAMESPACE, Instant.now().plusSeconds(13));
+        assertEquals("GOOD", verdict());
+
+        CliCity.Ran fenced = city.run("fence", "jakarta", "--confirm", "jakarta");
+
+        assertEquals("UNKNOWN", verdict(), fenced.out() + fenced.err());
     }
 
     @Test
