@@ -43,7 +43,7 @@ class SlowStartFactsIT extends TwoClusters {
         oneStreamsFromTheOther();
         awaitLoops(standby);
 
-        assertEquals("", awaited());
+        assertEquals("", awaited(standby));
     }
 
     @Test
@@ -52,7 +52,7 @@ class SlowStartFactsIT extends TwoClusters {
         change(standby, ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));
         awaitLoops(standby);
 
-        assertEquals(NAMES, awaited());
+        assertEquals(NAMES, awaited(standby));
         change(standby, ConfigPatch.follow("127.0.0.1", primary.port(), Optional.empty()));
     }
 
@@ -61,10 +61,20 @@ class SlowStartFactsIT extends TwoClusters {
         change(standby, "{'facts':{'changed':true}}");
         awaitLoops(standby);
 
-        assertEquals(NAMES, awaited());
+        assertEquals(NAMES, awaited(standby));
     }
 
-    private static String awaited() throws SQLException {
-        return standby.ask("SHOW synchronous_standby_names").orElseThrow();
+    /** Patroni does both at once: nothing holds the promotion back until the database knows. */
+    @Test
+    void at_the_latest_with_its_promotion() throws SQLException {
+        handOver(following(standby));
+        awaitLoops(primary);
+
+        assertEquals(NAMES, awaited(primary));
+        change(primary, ConfigPatch.awaitReceipts(Optional.empty()));
+    }
+
+    private static String awaited(RealPatroni member) throws SQLException {
+        return member.ask("SHOW synchronous_standby_names").orElseThrow();
     }
 }
