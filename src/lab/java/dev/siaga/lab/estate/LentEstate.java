@@ -50,6 +50,7 @@ final class LentEstate implements AutoCloseable {
     private Optional<Up> up = Optional.empty();
     private Optional<Judges> judges = Optional.empty();
     private boolean whole;
+    private volatile Progress borrower = _ -> {};
 
     /**
      * With judges and writers of its own, until the next class has the estate. Their logs, and those of a new estate,
@@ -61,7 +62,7 @@ final class LentEstate implements AutoCloseable {
                 layout,
                 new Kind(layout.anySiaga(), maker.name(), false),
                 progress,
-                folder -> RunningEstate.start(folder, layout, maker, progress));
+                folder -> RunningEstate.start(folder, layout, maker, this::say));
     }
 
     /** The same, whose cities also serve customers; what is declared or promised of that is the class's business. */
@@ -72,7 +73,7 @@ final class LentEstate implements AutoCloseable {
                 layout,
                 new Kind(layout.anySiaga(), Maker.MANIFESTS.name(), true),
                 progress,
-                folder -> ServedEstate.start(folder, layout, progress).running());
+                folder -> ServedEstate.start(folder, layout, this::say).running());
         return new ServedEstate(running, new CityServices(running.lab()));
     }
 
@@ -81,11 +82,17 @@ final class LentEstate implements AutoCloseable {
         var folder = Tools.repository().resolve(Path.of("target", "lab", name));
         var last = up.filter(one -> whole && one.kind().equals(wanted));
         whole = false;
+        borrower = progress;
         judges.ifPresent(Judges::close);
-        var lent = last.isPresent() ? again(last.get(), layout, folder, progress) : anew(wanted, layout, start, folder);
+        var lent = last.isPresent() ? again(last.get(), layout, folder) : anew(wanted, layout, start, folder);
         judges = Optional.of(lent.judges());
         whole = true;
         return lent;
+    }
+
+    /** By the clock of the class that has the estate now, as all its other lines. */
+    private void say(String line) {
+        borrower.say(line);
     }
 
     private RunningEstate anew(Kind kind, Layout layout, Start start, Path folder) throws IOException {
@@ -95,8 +102,8 @@ final class LentEstate implements AutoCloseable {
         return estate;
     }
 
-    private RunningEstate again(Up last, Layout layout, Path folder, Progress progress) throws IOException {
-        progress.say("it goes on with the estate of the class before it");
+    private RunningEstate again(Up last, Layout layout, Path folder) throws IOException {
+        say("it goes on with the estate of the class before it");
         var lab = last.estate().lab();
         last.estate().undoFaults();
         lab.everyCity().forEach(last.estate()::endOutages);
