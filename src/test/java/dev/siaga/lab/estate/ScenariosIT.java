@@ -65,13 +65,15 @@ class ScenariosIT {
     @Order(5)
     @Fault("primary-database-dies")
     void another_primary_is_elected_when_the_primary_s_database_dies() throws Exception {
+        var policies = theatre.running().policies();
+        var before = policies.specs();
         // Failovers of the classes before make the usual time up to eight times as long: more than the RTO.
         // With much less than this, writes are back before clients are seen to be refused.
-        databaseDownAfter("\"10s\"");
+        policies.change("{\"spec\": {\"databaseDownAfter\": \"10s\"}}");
         try {
             play(new Scenarios.PrimaryDatabaseDies());
         } finally {
-            databaseDownAfter("null");
+            policies.restore(before);
         }
     }
 
@@ -87,10 +89,6 @@ class ScenariosIT {
     @Fault("services-die-at-the-peak")
     void a_city_that_is_too_small_makes_room_before_the_users_of_another_one_come() throws Exception {
         play(new ServicesDieAtThePeak());
-    }
-
-    private static void databaseDownAfter(String json) {
-        theatre.running().policies().change("{\"spec\": {\"databaseDownAfter\": %s}}".formatted(json));
     }
 
     private static void play(Scenario scenario) throws Exception {
