@@ -243,7 +243,7 @@ final class Patroni {
 
     /** Nobody leads: the member that is ahead takes the lock, which the API server may refuse. */
     private void contend(View view) {
-        if (database.diskFull || running(State.STOPPING) || running(State.STARTING)) {
+        if (running(State.STOPPING) || running(State.STARTING)) {
             return;
         }
         if (running(State.DOWN)) {

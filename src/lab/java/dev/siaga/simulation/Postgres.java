@@ -174,6 +174,10 @@ final class Postgres {
             later(100 * World.MS, this::open);
             return;
         }
+        if (diskFull) { // a new timeline needs a new file
+            crash();
+            return;
+        }
         End from = log;
         SimCity city = member.city;
         city.newestTimeline = Math.max(city.newestTimeline, from.timeline().number) + 1;

@@ -255,7 +255,7 @@ public final class EstateRuntime {
         return beacon.receiving(
                 evidence().leader(ledBefore()),
                 estate().commits().synchronous()
-                        ? CityReport.seal(snapshot(now), beacon).or(() -> streams.said(reading(), self, evidence()))
+                        ? CityReport.says(snapshot(now), beacon, streams.said(reading(), self, evidence()))
                         : Optional.empty());
     }
 

@@ -17,6 +17,7 @@ public final class StartSight {
     private final OperatorClock clock;
     private final Map<String, Instant> ranAt = new HashMap<>();
     private final Map<String, Long> failingSince = new HashMap<>();
+    private final Set<String> failed = new HashSet<>();
     private final Set<String> cloned = new HashSet<>();
     private Optional<Instant> turnedAt = Optional.empty();
 
@@ -37,8 +38,10 @@ public final class StartSight {
             if (member instanceof Member.Running) {
                 ranAt.put(member.name(), clock.now());
                 failingSince.remove(member.name());
+                failed.remove(member.name());
             } else if (member.failedToStart()) {
                 failingSince.putIfAbsent(member.name(), clock.nanoTime());
+                failed.add(member.name());
             }
         }
         if (looked.running(Member.Role.PRIMARY).isEmpty() && !looked.streaming().orElse(false)) {
@@ -63,6 +66,7 @@ public final class StartSight {
                                 name,
                                 Duration.ofNanos(clock.nanoTime() - failingSince.get(name)),
                                 Optional.ofNullable(ranAt.get(name))))
-                        .toList());
+                        .toList(),
+                failed);
     }
 }

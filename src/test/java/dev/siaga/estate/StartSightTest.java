@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StartSightTest {
@@ -64,11 +65,23 @@ class StartSightTest {
         assertEquals(Duration.ZERO, look(PRIMARY, FAILED).getFirst().time());
     }
 
+    @Test
+    void aFailedStartIsRememberedWithoutALeaderUntilTheMemberRuns() {
+        assertEquals(Set.of(), starts(STARTING).failed());
+        assertEquals(Set.of("db-1"), starts(FAILED).failed());
+        assertEquals(Set.of("db-1"), starts(STARTING).failed());
+        assertEquals(Set.of(), starts(REPLICA).failed());
+    }
+
     private List<Starts.Failing> look(Member... members) {
+        return starts(members).failing();
+    }
+
+    private Starts starts(Member... members) {
         clock.passes(BETWEEN_LOOKS);
         var looked = new Evidence.Observed(clock.now(), List.of(members), Optional.empty(), Duration.ZERO);
         sight.seen(looked);
-        return sight.starts(looked).failing();
+        return sight.starts(looked);
     }
 
     private static Member running(String name, Member.Role role, boolean streaming) {

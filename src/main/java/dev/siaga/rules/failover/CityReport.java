@@ -47,8 +47,13 @@ public final class CityReport {
         return member instanceof Member.Gone && evidence.members().stream().anyMatch(next -> next.succeeds(member));
     }
 
+    /** The seal of a city's beacon: a new one, or else the one that still stands. None where the city abstains. */
+    public static Optional<Seal> says(Snapshot s, Beacon told, Optional<Seal> stands) {
+        return seal(s, told).or(() -> stands).filter(_ -> Abstention.why(s).isEmpty());
+    }
+
     /** What a city has once it receives nothing more from the holder that is suspected; empty while it may. */
-    public static Optional<Seal> seal(Snapshot s, Beacon told) {
+    static Optional<Seal> seal(Snapshot s, Beacon told) {
         return s.quorum() instanceof Quorum.Reachable q
                 ? q.epoch()
                         .filter(last -> last.receipts().suspected())

@@ -128,7 +128,7 @@ public sealed interface FailoverDecision {
     /** Have this standby city's Patroni follow nobody, and be sure of it. */
     record StopReceiving(long epoch, Reason reason, String message) implements FailoverDecision {}
 
-    /** Say at the quorum, at once, that this city receives nothing, and what it has. */
+    /** Say at the quorum, at once, that this city receives nothing, and what it has; or take that back, where it abstains. */
     record TellSeal(long epoch, Reason reason, String message) implements FailoverDecision {}
 
     /** Have this member lead a standby city in which Patroni has chosen nobody. */

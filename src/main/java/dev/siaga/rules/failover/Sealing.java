@@ -131,8 +131,13 @@ final class Sealing {
                                             "%s isn't heard of: asking every city what it has".formatted(last.city()))
                                     : hold(last, "its database can't be reached"));
         }
-        Beacon mine = q.beacons().get(s.self());
-        if (mine == null || mine.seal().filter(seal -> seal.answers(last)).isEmpty()) {
+        boolean said = told(q, last).containsKey(s.self());
+        Optional<String> abstains = Abstention.why(s).map(why -> why + ": another city takes over");
+        if (abstains.isPresent()) {
+            return abstains.map(
+                    why -> said ? new TellSeal(last.epoch(), Reason.YIELDING, why) : new Hold(Reason.YIELDING, why));
+        }
+        if (!said) {
             return Optional.of(new TellSeal(
                     last.epoch(),
                     Reason.HOLDER_SUSPECTED,
@@ -148,10 +153,15 @@ final class Sealing {
                 .isPresent();
     }
 
-    private static Optional<FailoverDecision> elect(Snapshot s, Reachable q, EpochRecord last, boolean stopped) {
-        Map<City, Beacon> told = q.beacons().values().stream()
+    /** The cities that have answered the last suspicion. */
+    static Map<City, Beacon> told(Reachable q, EpochRecord last) {
+        return q.beacons().values().stream()
                 .filter(b -> b.seal().filter(seal -> seal.answers(last)).isPresent())
                 .collect(Collectors.toMap(Beacon::city, b -> b));
+    }
+
+    private static Optional<FailoverDecision> elect(Snapshot s, Reachable q, EpochRecord last, boolean stopped) {
+        Map<City, Beacon> told = told(q, last);
         boolean all = told.keySet().containsAll(living(s, q, last));
         if (certain(s, last, told)) {
             return choose(s, last, told, stopped);
@@ -212,7 +222,7 @@ final class Sealing {
     }
 
     /** Whether somebody who has spoken has each write that was acknowledged. */
-    private static boolean certain(Snapshot s, EpochRecord last, Map<City, Beacon> told) {
+    static boolean certain(Snapshot s, EpochRecord last, Map<City, Beacon> told) {
         Map<City, Seal> sealed = told.values().stream()
                 .collect(Collectors.toMap(Beacon::city, b -> b.seal().orElseThrow()));
         boolean whole = told.values().stream()
@@ -222,12 +232,16 @@ final class Sealing {
     }
 
     /** Nobody who has less than another one. */
+    static Optional<Beacon> best(Snapshot s, EpochRecord last, Map<City, Beacon> told) {
+        return CandidateRanking.rank(s.estate(), last, told.values()).stream()
+                .filter(b -> told.values().stream().allMatch(other -> BY_LOG.compare(b, other) >= 0))
+                .findFirst();
+    }
+
     private static Optional<FailoverDecision> choose(
             Snapshot s, EpochRecord last, Map<City, Beacon> told, boolean stopped) {
         Beacon furthest = told.values().stream().max(BY_LOG).orElseThrow();
-        Optional<Beacon> best = CandidateRanking.rank(s.estate(), last, told.values()).stream()
-                .filter(b -> BY_LOG.compare(b, furthest) >= 0)
-                .findFirst();
+        Optional<Beacon> best = best(s, last, told);
         if (best.isEmpty()) {
             return stopped && s.estate().onRpoBreach() == Estate.OnRpoBreach.PROMOTE
                     ? Optional.empty()

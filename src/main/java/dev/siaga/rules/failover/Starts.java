@@ -4,15 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a replica knows, from more than one look, of members that Patroni can't start.
  *
  * @param turnedAt when this replica saw its city come to the permit's epoch; empty if that was before its time
  * @param failing those whose last start has failed, and that weren't cloned again for that in this epoch
+ * @param failed those that haven't run since a start has failed, with or without a leader, also while they try again
  */
-public record Starts(Optional<Instant> turnedAt, List<Failing> failing) {
-    public static final Starts UNKNOWN = new Starts(Optional.empty(), List.of());
+public record Starts(Optional<Instant> turnedAt, List<Failing> failing, Set<String> failed) {
+    public static final Starts UNKNOWN = new Starts(Optional.empty(), List.of(), Set.of());
 
     /**
      * @param time how long its starts have failed although its city had a leader to follow
@@ -22,5 +24,6 @@ public record Starts(Optional<Instant> turnedAt, List<Failing> failing) {
 
     public Starts {
         failing = List.copyOf(failing);
+        failed = Set.copyOf(failed);
     }
 }

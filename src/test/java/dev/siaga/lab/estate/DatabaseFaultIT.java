@@ -15,9 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,19 +80,9 @@ class DatabaseFaultIT extends FaultScenario {
         // The replica's disk fills too. If it were promoted with less than the other cities have, none could take over.
         configure(old(), NO_MEMBER_IS_CLOSE_ENOUGH);
         City primary;
-        try (var _ = keepDiskFull()) {
-            running().until("the city to give up", PATIENCE, () -> {
-                // A crash frees some room, and PostgreSQL may be back before the neighbour has taken it.
-                running()
-                        .estate()
-                        .primary()
-                        .filter(leader -> leader.city().equals(old()))
-                        .ifPresent(this::useUpLog);
-                return announces(old(), "DatabaseDown");
-            });
+        try (var disk = new FullDisk(this)) {
+            disk.awaitCityGivesUp();
             primary = takenOver("disk-full");
-        } finally {
-            lab().freeDisk(old().name());
         }
         // Until then the guard refuses every change that leaves the city a primary.
         running().until("the city to follow", PATIENCE, () -> decides(old(), "Following"));
@@ -161,25 +148,6 @@ class DatabaseFaultIT extends FaultScenario {
                 .withTemporaryOption()
                 .make();
         replication.replicationStream().logical().withSlotName("held_up").start();
-    }
-
-    /** What is freed is taken at once, as by the log of a busy neighbour on the same disk. */
-    private ScheduledExecutorService keepDiskFull() {
-        var filler = Executors.newSingleThreadScheduledExecutor();
-        filler.scheduleWithFixedDelay(() -> lab().fillDisk(old().name()), 0, 500, TimeUnit.MILLISECONDS);
-        return filler;
-    }
-
-    /** Begins new log files. When there is no room for one, PostgreSQL ends. */
-    private void useUpLog(DatabaseMember leader) {
-        faultBegins();
-        try {
-            for (int files = 0; files < 20; files++) {
-                Superuser.ask(leader, "SELECT pg_switch_wal() FROM pg_create_restore_point('full')");
-            }
-        } catch (SQLException _) {
-            // it has ended
-        }
     }
 
     /** PostgreSQL doesn't start without this folder, which is empty. */

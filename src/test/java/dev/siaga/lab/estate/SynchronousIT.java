@@ -2,6 +2,7 @@ package dev.siaga.lab.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.lab.City;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -40,6 +41,21 @@ class SynchronousIT extends FaultScenario {
     void a_city_that_is_cut_off_has_acknowledged_nothing_that_is_lost_where_commits_wait_for_other_cities()
             throws Exception {
         judge("synchronous-cut-off", () -> lab().cutOff(old().name()));
+    }
+
+    @Test
+    @Order(3)
+    @Fault("synchronous-disk-full")
+    void a_city_whose_disk_stays_full_is_replaced_without_a_human_where_commits_wait_for_other_cities()
+            throws Exception {
+        giveUpSoon();
+        City primary;
+        try (var disk = new FullDisk(this)) {
+            disk.awaitCityGivesUp();
+            primary = takenOver("synchronous-disk-full");
+        }
+        assertEquals(primary, running().settle());
+        assertEquals(List.of(), lost());
     }
 
     /** The books are closed when the old city is back: its own client may have been told something that nobody else knows. */

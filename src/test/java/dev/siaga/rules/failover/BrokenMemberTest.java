@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BrokenMemberTest {
@@ -97,7 +98,7 @@ class BrokenMemberTest {
     }
 
     private static Starts starts(Optional<Instant> turnedAt, Duration failing, Optional<Instant> ranAt) {
-        return new Starts(turnedAt, List.of(new Starts.Failing("db-2", failing, ranAt)));
+        return new Starts(turnedAt, List.of(new Starts.Failing("db-2", failing, ranAt)), Set.of("db-2"));
     }
 
     private static String action(Given given, Starts starts) {

@@ -1,0 +1,120 @@
+package dev.siaga.rules.failover;
+
+import static dev.siaga.rules.failover.Given.BANDUNG;
+import static dev.siaga.rules.failover.Given.JAKARTA;
+import static dev.siaga.rules.failover.Given.SURABAYA;
+import static dev.siaga.rules.failover.SynchronousGiven.SUSPECTED;
+import static dev.siaga.rules.failover.SynchronousGiven.record;
+import static dev.siaga.rules.failover.SynchronousGiven.sealed;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.rules.failover.FailoverDecision.Contend;
+import dev.siaga.rules.failover.FailoverDecision.Hold;
+import dev.siaga.rules.failover.FailoverDecision.TellSeal;
+import dev.siaga.simulation.Altered;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Jakarta has given primacy back. Its primary was member-0, and member-1 has more than the other cities. */
+class AbstentionTest {
+    private static final Starts PRIMARY_FAILED = failed("member-0");
+
+    @Test
+    void a_city_whose_primary_does_not_start_takes_back_what_it_said_and_yields() {
+        Snapshot said = snapshot(stopped().beacon(sealed(JAKARTA, 1200)), PRIMARY_FAILED);
+        assertInstanceOf(TellSeal.class, FailoverDecider.decide(said));
+        assertEquals(Optional.empty(), says(said));
+
+        assertEquals(
+                new Hold(
+                        Reason.YIELDING,
+                        "member-0 doesn't start, and the cause may stop this city's other members too: another city takes over"),
+                FailoverDecider.decide(snapshot(stopped(), PRIMARY_FAILED)));
+    }
+
+    @Test
+    void one_whose_primary_is_only_away_goes_on_with_another_member() {
+        assertGoesOn(stopped(), Starts.UNKNOWN);
+        assertGoesOn(stopped(), failed("member-2"));
+    }
+
+    @Test
+    void one_that_may_not_be_promoted_does_not_hold_the_others_up_with_what_nobody_acknowledged() {
+        Snapshot barred = snapshot(stopped().unsound("it is barred"), Starts.UNKNOWN);
+        assertEquals(Optional.empty(), says(barred));
+        assertEquals(Reason.YIELDING, FailoverDecider.decide(barred).reason());
+
+        Member reporting = new Member.Running(
+                "reporting",
+                "10.0.0.1",
+                Member.Role.REPLICA,
+                1,
+                new Lsn(1200),
+                false,
+                Optional.of(Given.SYSTEM),
+                Optional.empty(),
+                false,
+                Followers.UNKNOWN);
+        assertEquals(Optional.empty(), says(snapshot(stopped().evidence(running(reporting)), Starts.UNKNOWN)));
+    }
+
+    @Test
+    void it_speaks_while_a_silent_city_may_have_an_acknowledged_write_alone() {
+        assertTrue(says(snapshot(stopped().without(SURABAYA), PRIMARY_FAILED)).isPresent());
+    }
+
+    @Test
+    void it_goes_on_if_the_other_city_with_most_may_not_be_promoted() {
+        Beacon unknown = Given.beacon(SURABAYA, Beacon.Role.UNKNOWN, 1150)
+                .receiving(Optional.empty(), sealed(SURABAYA, 1150).seal());
+        assertGoesOn(stopped().beacon(unknown), PRIMARY_FAILED);
+    }
+
+    @Test
+    void it_speaks_in_a_pause_and_a_dry_run_where_no_other_city_would_take_over() {
+        assertGoesOn(stopped().paused(), PRIMARY_FAILED);
+        assertTrue(says(snapshot(stopped().dryRun(), PRIMARY_FAILED)).isPresent());
+    }
+
+    private static void assertGoesOn(Given given, Starts starts) {
+        Snapshot s = snapshot(given.beacon(sealed(JAKARTA, 1200)), starts);
+        assertTrue(says(s).isPresent());
+        assertInstanceOf(Contend.class, FailoverDecider.decide(s));
+    }
+
+    private static Given stopped() {
+        return Given.in(JAKARTA)
+                .record(record(SUSPECTED))
+                .vacantFor(Duration.ofSeconds(1))
+                .permit(new Permit.Primary(1, Given.NOW.minusSeconds(5), true, Optional.of("member-0")))
+                .evidence(running(Given.readOnly().members().getLast()))
+                .beacon(Given.fenced(JAKARTA, 1))
+                .beacon(sealed(BANDUNG, 1100))
+                .beacon(sealed(SURABAYA, 1000));
+    }
+
+    private static Evidence running(Member only) {
+        Member primary = new Member.Stopped("member-0", "stopped", Optional.of(Member.Role.REPLICA));
+        return new Evidence.Observed(
+                Given.NOW, List.of(primary, only), Given.readOnly().settings(), Duration.ofSeconds(10));
+    }
+
+    private static Starts failed(String member) {
+        return new Starts(Optional.empty(), List.of(), Set.of(member));
+    }
+
+    private static Snapshot snapshot(Given given, Starts starts) {
+        return new Altered(SynchronousGiven.snapshot(given, Streams.UNKNOWN, Estate.Commits.WAIT))
+                .with(starts)
+                .snapshot();
+    }
+
+    private static Optional<Seal> says(Snapshot s) {
+        return CityReport.says(s, Given.fenced(JAKARTA, 1), Optional.empty());
+    }
+}
