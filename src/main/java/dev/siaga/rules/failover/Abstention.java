@@ -22,6 +22,18 @@ final class Abstention {
                 : Optional.empty();
     }
 
+    /**
+     * A city that could not promote its database is ranked last, but it speaks first and would choose itself again and
+     * again. So it waits for the others, though not for ever: one of them may be unable to speak.
+     */
+    static boolean letsOthersSpeak(Snapshot s, Reachable q, EpochRecord last) {
+        Beacon own = q.beacons().get(s.self());
+        return last.city().equals(s.self())
+                && own != null
+                && own.standing().balked()
+                && q.holderGoneFor().compareTo(s.estate().timing().lease()) < 0;
+    }
+
     /** In a pause no other city takes over, but this one may take its own primacy back. */
     private static boolean othersGoOn(Snapshot s, Reachable q, EpochRecord last) {
         Map<City, Beacon> others = new HashMap<>(Sealing.told(q, last));

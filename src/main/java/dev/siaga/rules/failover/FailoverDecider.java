@@ -124,14 +124,7 @@ public final class FailoverDecider {
             return PlannedMove.underway(s, seen, record.get(), move.get());
         }
         if (seen.standsBy()) {
-            if (s.unsound().isPresent() && seen.certainlyReadOnly()) {
-                return new StepDown(
-                        h.epoch(),
-                        Reason.FENCE_UNSOUND,
-                        "this city may not be promoted after all: "
-                                + s.unsound().get());
-            }
-            return new Promote(h.epoch(), Reason.EPOCH_WON, "Patroni is still a standby cluster: promoting it");
+            return Unpromoted.decide(s, q, h, record);
         }
         if (seen.running(Member.Role.PRIMARY).isPresent()) {
             return seen.settings()

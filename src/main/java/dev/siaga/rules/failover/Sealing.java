@@ -163,7 +163,7 @@ final class Sealing {
     private static Optional<FailoverDecision> elect(Snapshot s, Reachable q, EpochRecord last, boolean stopped) {
         Map<City, Beacon> told = told(q, last);
         boolean all = told.keySet().containsAll(living(s, q, last));
-        if (certain(s, last, told)) {
+        if (certain(s, last, told) && (all || !Abstention.letsOthersSpeak(s, q, last))) {
             return choose(s, last, told, stopped);
         }
         if (!stopped) {

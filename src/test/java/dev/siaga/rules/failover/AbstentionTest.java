@@ -81,6 +81,26 @@ class AbstentionTest {
         assertTrue(says(snapshot(stopped().dryRun(), PRIMARY_FAILED)).isPresent());
     }
 
+    @Test
+    void one_that_could_not_promote_its_database_lets_the_others_speak_for_a_lease() {
+        Beacon whole = Given.fenced(JAKARTA, 1)
+                .receiving(Optional.of("member-0"), Optional.of(new Seal(1, 1, Set.of("member-0"), true)));
+        Given first = stopped()
+                .beacon(Given.beacon(BANDUNG, Beacon.Role.STANDBY, 1000))
+                .beacon(Given.beacon(SURABAYA, Beacon.Role.STANDBY, 1000));
+        assertInstanceOf(Contend.class, decision(first.beacon(whole)));
+
+        Given balked = first.beacon(whole.standing(whole.standing().balked(true)));
+        assertEquals(Reason.HOLDER_SUSPECTED, decision(balked).reason());
+        assertInstanceOf(Contend.class, decision(balked.vacantFor(Given.TIMING.lease())));
+        assertEquals(
+                Reason.YIELDING, decision(balked.beacon(sealed(BANDUNG, 1000))).reason());
+    }
+
+    private static FailoverDecision decision(Given given) {
+        return FailoverDecider.decide(snapshot(given, Starts.UNKNOWN));
+    }
+
     private static void assertGoesOn(Given given, Starts starts) {
         Snapshot s = snapshot(given.beacon(sealed(JAKARTA, 1200)), starts);
         assertTrue(says(s).isPresent());

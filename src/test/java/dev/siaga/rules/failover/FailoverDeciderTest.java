@@ -179,7 +179,10 @@ class FailoverDeciderTest {
                         Reason.FENCE_UNSOUND),
                 arguments(
                         "a permit is written but Patroni still stands by",
-                        in(BANDUNG).holder(BANDUNG, 2).permit(new Permit.Primary(2, NOW.plusSeconds(5))),
+                        in(BANDUNG)
+                                .holder(BANDUNG, 2)
+                                .heldFor(Duration.ZERO)
+                                .permit(new Permit.Primary(2, NOW.plusSeconds(5))),
                         FailoverDecision.Promote.class,
                         Reason.EPOCH_WON),
                 arguments(

@@ -1,0 +1,96 @@
+package dev.siaga.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.rules.failover.Estate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * One city is broken, and stays so: the estate writes again without a human. In a random history each fault ends, so
+ * none of them shows an estate that only waits for that.
+ */
+class LastingFaultTest {
+    private static final int ESTATES = 3;
+    private static final List<Estate.Commits> BOTH = List.of(Estate.Commits.ALONE, Estate.Commits.WAIT);
+
+    @BeforeAll
+    static void failovers_are_not_told_in_the_log() {
+        java.util.logging.Logger.getLogger("dev.siaga").setLevel(java.util.logging.Level.OFF);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "POWER_CUT",
+                "CITY_CUT_OFF",
+                "NODE_DOWN",
+                "POSTGRES_FREEZE",
+                "API_DOWN",
+                "PATRONI_WITHOUT_API",
+                "OPERATOR_BLIND"
+            })
+    void in_the_primarys_city(Fault fault) {
+        for (Estate.Commits commits : BOTH) {
+            writesAgain(3, commits, (estate, primary) -> strike(estate, fault, primary.city));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, ALONE", "3, WAIT", "5, WAIT"})
+    void every_disk_of_the_primarys_city_is_full(int cities, Estate.Commits commits) {
+        writesAgain(cities, commits, (_, primary) -> {
+            primary.city.members.forEach(member -> member.database.diskFull = true);
+            primary.database.crash();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ALONE", "WAIT"})
+    void the_successor_of_a_planned_move_cannot_change_its_configuration(Estate.Commits commits) {
+        writesAgain(3, commits, (estate, primary) -> {
+            SimCity to = estate.cities.get((primary.city.index + 1) % estate.cities.size());
+            strike(estate, Fault.PATRONI_WITHOUT_API, to);
+            var move = new Estate.Switchover(estate.names.get(to.index), "move");
+            Estate policy = estate.scenario.policy(Optional.of(move), false, false);
+            estate.cities.forEach(city -> estate.policyIn(city, policy));
+        });
+    }
+
+    private static void strike(SimEstate estate, Fault fault, SimCity city) {
+        assertTrue(new Breakage(estate).of(fault, city).isPresent());
+    }
+
+    private static void writesAgain(int cities, Estate.Commits commits, BiConsumer<SimEstate, Member> fault) {
+        LongStream.range(1, 100)
+                .mapToObj(seed -> new SimEstate(seed, cities, commits, Mutant.NONE, null))
+                .filter(estate -> usual(estate.scenario))
+                .limit(ESTATES)
+                .forEach(estate -> {
+                    World world = estate.world;
+                    History.settle(estate, 60 * World.S, "the estate was not adopted");
+                    world.run(world.now() + 15 * World.S);
+
+                    fault.accept(estate, estate.witness.accepting().getFirst());
+                    world.run(world.now() + 75 * World.S);
+
+                    assertEquals(Optional.empty(), world.failure());
+                    assertTrue(world.now() - estate.lastWrite < World.S, () -> "no writes in " + estate.scenario);
+                });
+    }
+
+    private static boolean usual(Scenario drawn) {
+        return !drawn.operatorsOnly()
+                && drawn.members() > 1
+                && drawn.timing().lease().toSeconds() == 8
+                && drawn.onRpoBreach() == Estate.OnRpoBreach.HOLD
+                && drawn.failback() == Estate.Failback.MANUAL;
+    }
+}
