@@ -41,6 +41,12 @@ class SynchronousHistoriesTest {
         Histories.hold(3, Estate.Commits.WAIT, List.of(34089L, 39637L), Fault.upTo(Fault.BALANCER_LATE));
     }
 
+    /** The winner is never promoted, and the city before it has begun a timeline of writes that nobody acknowledged. */
+    @Test
+    void and_one_in_which_the_city_with_most_has_left_the_estates_log() {
+        Histories.hold(3, Estate.Commits.WAIT, List.of(400325L), Fault.upTo(Fault.BALANCER_LATE));
+    }
+
     private static void hold(int cities, Estate.Commits commits, List<Long> seeds) {
         Histories.hold(cities, commits, seeds, List.of(Fault.values()));
     }

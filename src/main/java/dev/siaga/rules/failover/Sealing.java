@@ -9,7 +9,6 @@ import dev.siaga.rules.failover.Quorum.Reachable;
 import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.Longer;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +24,6 @@ import java.util.stream.Collectors;
 final class Sealing {
     private static final int RENEWALS = 3;
     private static final Duration LEAST = Duration.ofSeconds(3);
-    private static final Comparator<Beacon> BY_LOG =
-            Comparator.comparingLong(Beacon::timeline).thenComparing(Beacon::position);
 
     private Sealing() {}
 
@@ -131,8 +128,8 @@ final class Sealing {
                                             "%s isn't heard of: asking every city what it has".formatted(last.city()))
                                     : hold(last, "its database can't be reached"));
         }
-        boolean said = told(q, last).containsKey(s.self());
-        Optional<String> abstains = Abstention.why(s).map(why -> why + ": another city takes over");
+        boolean said = Answers.of(s, q, last).from(s.self());
+        Optional<String> abstains = Abstention.why(s);
         if (abstains.isPresent()) {
             return abstains.map(
                     why -> said ? new TellSeal(last.epoch(), Reason.YIELDING, why) : new Hold(Reason.YIELDING, why));
@@ -153,17 +150,10 @@ final class Sealing {
                 .isPresent();
     }
 
-    /** The cities that have answered the last suspicion. */
-    static Map<City, Beacon> told(Reachable q, EpochRecord last) {
-        return q.beacons().values().stream()
-                .filter(b -> b.seal().filter(seal -> seal.answers(last)).isPresent())
-                .collect(Collectors.toMap(Beacon::city, b -> b));
-    }
-
     private static Optional<FailoverDecision> elect(Snapshot s, Reachable q, EpochRecord last, boolean stopped) {
-        Map<City, Beacon> told = told(q, last);
-        boolean all = told.keySet().containsAll(living(s, q, last));
-        if (certain(s, last, told) && (all || !Abstention.letsOthersSpeak(s, q, last))) {
+        Answers told = Answers.of(s, q, last);
+        boolean all = living(s, q, last).stream().allMatch(told::from);
+        if (told.certain() && (all || !Abstention.letsOthersSpeak(s, q, last))) {
             return choose(s, last, told, stopped);
         }
         if (!stopped) {
@@ -221,27 +211,9 @@ final class Sealing {
                 .toList();
     }
 
-    /** Whether somebody who has spoken has each write that was acknowledged. */
-    static boolean certain(Snapshot s, EpochRecord last, Map<City, Beacon> told) {
-        Map<City, Seal> sealed = told.values().stream()
-                .collect(Collectors.toMap(Beacon::city, b -> b.seal().orElseThrow()));
-        boolean whole = told.values().stream()
-                .anyMatch(b ->
-                        b.city().equals(last.city()) && b.seal().orElseThrow().whole());
-        return whole || last.receipts().waits() && last.receipts().coveredBy(sealed, others(s.estate(), last));
-    }
-
-    /** Nobody who has less than another one. */
-    static Optional<Beacon> best(Snapshot s, EpochRecord last, Map<City, Beacon> told) {
-        return CandidateRanking.rank(s.estate(), last, told.values()).stream()
-                .filter(b -> told.values().stream().allMatch(other -> BY_LOG.compare(b, other) >= 0))
-                .findFirst();
-    }
-
-    private static Optional<FailoverDecision> choose(
-            Snapshot s, EpochRecord last, Map<City, Beacon> told, boolean stopped) {
-        Beacon furthest = told.values().stream().max(BY_LOG).orElseThrow();
-        Optional<Beacon> best = best(s, last, told);
+    private static Optional<FailoverDecision> choose(Snapshot s, EpochRecord last, Answers told, boolean stopped) {
+        Beacon furthest = told.furthest();
+        Optional<Beacon> best = told.best();
         if (best.isEmpty()) {
             return stopped && s.estate().onRpoBreach() == Estate.OnRpoBreach.PROMOTE
                     ? Optional.empty()
@@ -259,7 +231,7 @@ final class Sealing {
                                 last.epoch() + 1,
                                 Reason.HOLDER_SEALED,
                                 "no city receives from %s any more, and this one has every write that was acknowledged, up to %s"
-                                        .formatted(last.city(), furthest.position()))
+                                        .formatted(last.city(), best.get().position()))
                         : new Hold(
                                 Reason.YIELDING,
                                 best.get().city() + " has most, and is the best candidate for epoch "

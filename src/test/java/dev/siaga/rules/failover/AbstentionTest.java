@@ -44,26 +44,6 @@ class AbstentionTest {
     }
 
     @Test
-    void one_that_may_not_be_promoted_does_not_hold_the_others_up_with_what_nobody_acknowledged() {
-        Snapshot barred = snapshot(stopped().unsound("it is barred"), Starts.UNKNOWN);
-        assertEquals(Optional.empty(), says(barred));
-        assertEquals(Reason.YIELDING, FailoverDecider.decide(barred).reason());
-
-        Member reporting = new Member.Running(
-                "reporting",
-                "10.0.0.1",
-                Member.Role.REPLICA,
-                1,
-                new Lsn(1200),
-                false,
-                Optional.of(Given.SYSTEM),
-                Optional.empty(),
-                false,
-                Followers.UNKNOWN);
-        assertEquals(Optional.empty(), says(snapshot(stopped().evidence(running(reporting)), Starts.UNKNOWN)));
-    }
-
-    @Test
     void it_speaks_while_a_silent_city_may_have_an_acknowledged_write_alone() {
         assertTrue(says(snapshot(stopped().without(SURABAYA), PRIMARY_FAILED)).isPresent());
     }
@@ -112,16 +92,19 @@ class AbstentionTest {
                 .record(record(SUSPECTED))
                 .vacantFor(Duration.ofSeconds(1))
                 .permit(new Permit.Primary(1, Given.NOW.minusSeconds(5), true, Optional.of("member-0")))
-                .evidence(running(Given.readOnly().members().getLast()))
+                .evidence(withoutPrimary())
                 .beacon(Given.fenced(JAKARTA, 1))
                 .beacon(sealed(BANDUNG, 1100))
                 .beacon(sealed(SURABAYA, 1000));
     }
 
-    private static Evidence running(Member only) {
+    private static Evidence withoutPrimary() {
         Member primary = new Member.Stopped("member-0", "stopped", Optional.of(Member.Role.REPLICA));
         return new Evidence.Observed(
-                Given.NOW, List.of(primary, only), Given.readOnly().settings(), Duration.ofSeconds(10));
+                Given.NOW,
+                List.of(primary, Given.readOnly().members().getLast()),
+                Given.readOnly().settings(),
+                Duration.ofSeconds(10));
     }
 
     private static Starts failed(String member) {

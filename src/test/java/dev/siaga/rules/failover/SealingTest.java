@@ -126,6 +126,20 @@ class SealingTest {
     }
 
     @Test
+    void a_city_that_may_not_be_promoted_holds_the_others_up_only_if_it_may_have_an_acknowledged_write_alone() {
+        Given given = silentFor(SUSPECTED, 0).beacon(sealed(BANDUNG, 1200)).beacon(sealed(SURABAYA, 1100));
+        assertInstanceOf(Contend.class, decision(given.beacon(unfit(Given.JAKARTA, 1300)), lost(DEAF)));
+        assertEquals(
+                Reason.NO_CANDIDATE,
+                decision(given.beacon(unfit(SURABAYA, 1300)), lost(DEAF)).reason());
+    }
+
+    private static Beacon unfit(City city, long position) {
+        return Given.beacon(city, Beacon.Role.UNKNOWN, position)
+                .receiving(Optional.empty(), sealed(city, position).seal());
+    }
+
+    @Test
     void one_alone_waits_for_the_fence_and_then_for_what_the_other_may_have() {
         Given alone = silentFor(SUSPECTED, 0).beacon(sealed(BANDUNG, 1200)).without(SURABAYA);
         assertEquals(Reason.HOLDER_SUSPECTED, decision(alone, lost(DEAF)).reason());

@@ -1,0 +1,59 @@
+package dev.siaga.rules.failover;
+
+import dev.siaga.rules.words.City;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The cities that have answered the last suspicion with a seal, and what follows from what they have. */
+record Answers(Estate estate, EpochRecord last, List<Beacon> told) {
+    private static final Comparator<Beacon> BY_LOG =
+            Comparator.comparingLong(Beacon::timeline).thenComparing(Beacon::position);
+
+    static Answers of(Snapshot s, Quorum.Reachable q, EpochRecord last) {
+        return new Answers(s.estate(), last, List.copyOf(q.beacons().values()))
+                .only(b -> b.seal().filter(seal -> seal.answers(last)).isPresent());
+    }
+
+    boolean from(City city) {
+        return told.stream().anyMatch(b -> b.city().equals(city));
+    }
+
+    Answers without(City city) {
+        return only(b -> !b.city().equals(city));
+    }
+
+    /** Whether one of them has each write that was acknowledged. */
+    boolean certain() {
+        Map<City, Seal> sealed = told.stream()
+                .collect(Collectors.toMap(Beacon::city, b -> b.seal().orElseThrow()));
+        return sealed.containsKey(last.city()) && sealed.get(last.city()).whole()
+                || last.receipts().waits() && last.receipts().coveredBy(sealed, Sealing.others(estate, last));
+    }
+
+    /** Only where somebody has answered. */
+    Beacon furthest() {
+        return told.stream().max(BY_LOG).orElseThrow();
+    }
+
+    /**
+     * Who takes over: a city that has most. If none of those may be promoted, one with less will do where the cities
+     * that have no more than it are enough to be certain: the rest was never acknowledged.
+     */
+    Optional<Beacon> best() {
+        List<Beacon> enough = CandidateRanking.rank(estate, last, told).stream()
+                .filter(b -> only(other -> BY_LOG.compare(other, b) <= 0).certain())
+                .toList();
+        return enough.stream()
+                .filter(b -> BY_LOG.compare(b, furthest()) >= 0)
+                .findFirst()
+                .or(() -> enough.stream().findFirst());
+    }
+
+    private Answers only(Predicate<Beacon> which) {
+        return new Answers(estate, last, told.stream().filter(which).toList());
+    }
+}
