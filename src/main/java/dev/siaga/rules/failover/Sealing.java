@@ -234,7 +234,8 @@ final class Sealing {
                                         .formatted(last.city(), best.get().position()))
                         : new Hold(
                                 Reason.YIELDING,
-                                best.get().city() + " has most, and is the best candidate for epoch "
+                                best.get().city()
+                                        + " has every acknowledged write, and is the best candidate for epoch "
                                         + (last.epoch() + 1)));
     }
 
