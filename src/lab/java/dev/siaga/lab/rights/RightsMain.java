@@ -100,20 +100,24 @@ public final class RightsMain {
     static long read(Path log, Set<Right> used, Set<String> forbidden) throws IOException {
         long requests = 0;
         Map<String, Set<Right>> byNamespace = new HashMap<>();
+        Map<String, Set<Right>> byAnyRole = new HashMap<>();
         try (Stream<String> lines = Files.lines(log)) {
             for (String line : (Iterable<String>) lines::iterator) {
                 try {
                     var event = new AuditEvent(JSON.readTree(line));
                     requests++;
-                    Set<Right> granted = byNamespace.computeIfAbsent(event.namespace(), _ -> new HashSet<>());
+                    Set<Right> granted = byAnyRole.computeIfAbsent(event.namespace(), _ -> new HashSet<>());
                     if (event.forbidden()) {
                         // An API server that has just started again refuses all, until it has read the roles.
                         event.used()
                                 .filter(right -> granted.stream().noneMatch(right::asksLike))
                                 .map(Right::words)
                                 .forEach(forbidden::add);
-                    } else if (event.byOwnRole()) {
+                    } else {
                         event.used().forEach(granted::add);
+                    }
+                    if (event.byOwnRole()) {
+                        event.used().forEach(byNamespace.computeIfAbsent(event.namespace(), _ -> new HashSet<>())::add);
                     }
                 } catch (JsonProcessingException _) {
                     // the end of a log that was cut off

@@ -23,6 +23,13 @@ class AuditLogTest {
     }
 
     @Test
+    void nor_is_what_every_account_was_granted_before(@TempDir Path folder) throws IOException {
+        var everybody = PATCH.formatted("orders", "allow", "of ClusterRole \\\"system:basic-user\\\"");
+
+        assertEquals(Set.of(), missing(folder, everybody + refusedIn("orders")));
+    }
+
+    @Test
     void nor_is_a_creation_whose_refusal_names_no_object(@TempDir Path folder) throws IOException {
         var log = ALLOWED + refusedIn("orders").replace("orders-rw", "");
 
