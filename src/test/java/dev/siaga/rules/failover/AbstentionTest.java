@@ -6,6 +6,7 @@ import static dev.siaga.rules.failover.Given.SURABAYA;
 import static dev.siaga.rules.failover.SynchronousGiven.SUSPECTED;
 import static dev.siaga.rules.failover.SynchronousGiven.record;
 import static dev.siaga.rules.failover.SynchronousGiven.sealed;
+import static dev.siaga.rules.failover.SynchronousGiven.unfit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,9 +51,7 @@ class AbstentionTest {
 
     @Test
     void it_goes_on_if_the_other_city_with_most_may_not_be_promoted() {
-        Beacon unknown = Given.beacon(SURABAYA, Beacon.Role.UNKNOWN, 1150)
-                .receiving(Optional.empty(), sealed(SURABAYA, 1150).seal());
-        assertGoesOn(stopped().beacon(unknown), PRIMARY_FAILED);
+        assertGoesOn(stopped().beacon(unfit(SURABAYA, 1150)), PRIMARY_FAILED);
     }
 
     @Test

@@ -8,6 +8,7 @@ import static dev.siaga.rules.failover.SynchronousGiven.decision;
 import static dev.siaga.rules.failover.SynchronousGiven.lost;
 import static dev.siaga.rules.failover.SynchronousGiven.record;
 import static dev.siaga.rules.failover.SynchronousGiven.sealed;
+import static dev.siaga.rules.failover.SynchronousGiven.unfit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -132,11 +133,6 @@ class SealingTest {
         assertEquals(
                 Reason.NO_CANDIDATE,
                 decision(given.beacon(unfit(SURABAYA, 1300)), lost(DEAF)).reason());
-    }
-
-    private static Beacon unfit(City city, long position) {
-        return Given.beacon(city, Beacon.Role.UNKNOWN, position)
-                .receiving(Optional.empty(), sealed(city, position).seal());
     }
 
     @Test

@@ -65,6 +65,12 @@ final class SynchronousGiven {
                 .receiving(Optional.of(city + "-0"), Optional.of(new Seal(1, 1, Set.of(city + "-0"), false)));
     }
 
+    /** The same, of a city that may not be promoted. */
+    static Beacon unfit(City city, long position) {
+        return Given.beacon(city, Beacon.Role.UNKNOWN, position)
+                .receiving(Optional.empty(), sealed(city, position).seal());
+    }
+
     /** A primary that hasn't been reached since it was last heard of. */
     static Streams lost(Optional<String> deaf) {
         return new Streams(
