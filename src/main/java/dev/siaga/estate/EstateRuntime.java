@@ -250,7 +250,7 @@ public final class EstateRuntime {
         HighestEpoch.Known known = highest.known();
         Beacon beacon = CityReport.of(
                         self, estate().timing(), permit.provable(), evidence(), now, known.epoch(), unsound())
-                .standing(affairs.standing().balked(lastReign.balked(permit())))
+                .standing(affairs.standing().balked(lastReign.balked(this, now)))
                 .highestHolder(known.holder());
         return beacon.receiving(
                 evidence().leader(ledBefore()),

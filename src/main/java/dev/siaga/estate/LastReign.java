@@ -16,9 +16,14 @@ public final class LastReign {
     private volatile long balked;
     private volatile Optional<String> reached = Optional.empty();
     private final PromotionSight promotions = new PromotionSight();
+    private final LateAnswers answers = new LateAnswers();
 
     public PromotionSight promotions() {
         return promotions;
+    }
+
+    public LateAnswers answers() {
+        return answers;
     }
 
     void seen(Evidence evidence, Permit permit) {
@@ -70,8 +75,14 @@ public final class LastReign {
         return last.epoch() > 0 && last.epoch() == permit.epoch() ? Optional.of(last.primary()) : Optional.empty();
     }
 
-    /** True until the permit is another. */
-    boolean balked(Permit permit) {
-        return permit instanceof Permit.Primary p && p.epoch() == balked;
+    /** Whether this city won, and could not be primary: for its database, or for its API server. */
+    boolean balked(EstateRuntime estate, Instant now) {
+        Permit permit = estate.permit();
+        return permit instanceof Permit.Primary p && p.epoch() == balked
+                || estate.reading()
+                        .lastOf(estate.self())
+                        .filter(won ->
+                                answers.cost(won, permit, now, estate.estate().timing()))
+                        .isPresent();
     }
 }

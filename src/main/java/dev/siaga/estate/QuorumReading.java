@@ -45,4 +45,9 @@ public record QuorumReading(
         return epoch.map(EpochRecord::city)
                 .filter(city -> !beacons.containsKey(city) || beacons.get(city).role() != Beacon.Role.STANDBY);
     }
+
+    /** The last epoch, if this city won it; it may have lost it since. */
+    public Optional<EpochRecord> lastOf(City city) {
+        return epoch.filter(last -> last.city().equals(city));
+    }
 }

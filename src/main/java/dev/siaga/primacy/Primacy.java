@@ -160,9 +160,9 @@ public class Primacy {
      * was on its way then has itself ended a lease later.
      */
     private boolean sealed(EstateRuntime estate) {
-        Permits.Stored stored = permits.read(estate.key());
+        Permits.Stored stored = PermitRequest.timed(estate, () -> permits.read(estate.key()));
         try {
-            return permits.seal(estate, stored);
+            return PermitRequest.timed(estate, () -> permits.seal(estate, stored));
         } catch (KubernetesClientException e) {
             Timing timing = estate.estate().timing();
             boolean outlasted = stored.permit() instanceof Permit.Primary last

@@ -77,7 +77,7 @@ public class PrimacyKeeper {
         }
         if (held(estate).isEmpty()) {
             if (!estate.permitSight().isFinal()) {
-                inTurn.run(() -> permits.seal(estate, stored));
+                inTurn.run(() -> PermitRequest.timed(estate, () -> permits.seal(estate, stored)));
             } else {
                 permits.protect(stored);
             }
@@ -92,7 +92,7 @@ public class PrimacyKeeper {
 
     private Permits.Stored read(EstateRuntime estate) {
         written.remove(estate);
-        Permits.Stored stored = inTurn.get(() -> permits.read(estate.key()));
+        Permits.Stored stored = inTurn.get(() -> PermitRequest.timed(estate, () -> permits.read(estate.key())));
         estate.permitSeen(stored.permit());
         estate.guard().permitKept(stored.kept());
         return stored;
@@ -249,8 +249,8 @@ public class PrimacyKeeper {
 
     private boolean write(
             EstateRuntime estate, Permits.Stored stored, Permit.Primary next, Sessions.Proof session, Timing timing) {
-        Optional<Permits.Stored> now =
-                permits.replaced(estate.key(), estate.self().name(), stored, next, timing.permit());
+        Optional<Permits.Stored> now = PermitRequest.timed(
+                estate, () -> permits.replaced(estate.key(), estate.self().name(), stored, next, timing.permit()));
         if (now.isEmpty()) {
             LOG.debugf("estate=%s another replica wrote the permit", estate.key());
             return false;

@@ -32,14 +32,14 @@ public class StandingBy {
 
     /** Rewrites the permit as ended, early enough that also a member whose clock is behind may not renew from now on, and as closed. */
     public boolean stepDown(EstateRuntime estate, long epoch, Reason reason) {
-        Permits.Stored stored = permits.read(estate.key());
+        Permits.Stored stored = PermitRequest.timed(estate, () -> permits.read(estate.key()));
         Instant now = estate.clock().now();
         if (!(stored.permit() instanceof Permit.Primary held) || held.epoch() != epoch || held.endedAt(now)) {
             return false;
         }
         Permit.Primary ended =
                 new Permit.Primary(epoch, now.minus(estate.estate().timing().margin()), true);
-        boolean done = write(estate, stored, ended);
+        boolean done = PermitRequest.timed(estate, () -> write(estate, stored, ended));
         if (done) {
             estate.permitSealed(ended, held);
             if (reason == Reason.DATABASE_DOWN) {

@@ -9,12 +9,15 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicySpec;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.quorum.QuorumParser;
+import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Followers;
+import dev.siaga.rules.failover.Lineage;
 import dev.siaga.rules.failover.LivenessProbe;
 import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.Receipts;
 import dev.siaga.rules.failover.Timing;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
@@ -97,6 +100,26 @@ public final class GivenEstate {
 
     static List<CityCluster> cities() {
         return Stream.of(JAKARTA, BANDUNG, SURABAYA).map(GivenEstate::city).toList();
+    }
+
+    /** Of an epoch that Jakarta has won. */
+    static EpochRecord record(long epoch, long position) {
+        return new EpochRecord(
+                epoch,
+                JAKARTA,
+                "7",
+                1,
+                new Lsn(position),
+                new Lsn(position),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(6),
+                Optional.empty(),
+                Instant.EPOCH,
+                false,
+                Lineage.UNKNOWN,
+                Duration.ZERO,
+                0,
+                Receipts.NONE);
     }
 
     /** Of a quorum that was never rebuilt. */

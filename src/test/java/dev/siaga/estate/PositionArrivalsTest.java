@@ -1,17 +1,13 @@
 package dev.siaga.estate;
 
+import static dev.siaga.estate.GivenEstate.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.dice.Tries;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lineage;
 import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Receipts;
 import dev.siaga.rules.watch.Lag;
-import dev.siaga.rules.words.City;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -135,24 +131,5 @@ class PositionArrivalsTest {
     private void renew(int second, long position, long epoch) {
         nanos.set(Duration.ofSeconds(second).toNanos());
         arrivals.renewed(record(epoch, position));
-    }
-
-    private static EpochRecord record(long epoch, long position) {
-        return new EpochRecord(
-                epoch,
-                new City("jakarta"),
-                "7",
-                1,
-                new Lsn(position),
-                new Lsn(position),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(6),
-                Optional.empty(),
-                Instant.EPOCH,
-                false,
-                Lineage.UNKNOWN,
-                Duration.ZERO,
-                0,
-                Receipts.NONE);
     }
 }

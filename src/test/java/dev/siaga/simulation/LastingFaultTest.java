@@ -43,6 +43,19 @@ class LastingFaultTest {
         }
     }
 
+    /** Each try takes half a minute, and a slow API server may let the city serve for a while. */
+    @ParameterizedTest
+    @EnumSource(names = {"ALONE", "WAIT"})
+    void the_primarys_api_server_stays_slow(Estate.Commits commits) {
+        writesAgain(3, commits, (estate, primary) -> {
+            strike(estate, Fault.API_SLOW, primary.city);
+            estate.world.run(estate.world.now() + 120 * World.S);
+            assertTrue(
+                    estate.witness.accepting().stream().anyMatch(member -> member.city != primary.city),
+                    () -> "no other city writes in " + estate.scenario);
+        });
+    }
+
     @ParameterizedTest
     @CsvSource({"3, ALONE", "3, WAIT", "5, WAIT"})
     void every_disk_of_the_primarys_city_is_full(int cities, Estate.Commits commits) {

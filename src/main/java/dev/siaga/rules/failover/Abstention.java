@@ -10,32 +10,42 @@ final class Abstention {
     /**
      * Why it leaves the next epoch to the others; empty unless those have every acknowledged write. It does that by
      * not saying what it has, so they need no rule for it.
-     *
-     * <p>What keeps the primary from starting, such as a full disk, often ends the next member's promotion too. Nobody
-     * would know then whether that one acknowledged a write, and a human would have to decide.
      */
     static Optional<String> why(Snapshot s) {
         return s.quorum() instanceof Reachable q
                 ? q.epoch()
-                        .filter(last -> last.city().equals(s.self()) && othersGoOn(s, q, last))
-                        .flatMap(last -> last.receipts().leader(s.self()))
-                        .filter(s.starts().failed()::contains)
-                        .map(
-                                primary -> primary
-                                        + " doesn't start, and the cause may stop this city's other members too: another city takes over")
+                        .filter(last -> last.city().equals(s.self()))
+                        .flatMap(last -> trouble(s, q, last).filter(_ -> othersGoOn(s, q, last)))
+                        .map(trouble -> trouble + ": another city takes over")
                 : Optional.empty();
     }
 
     /**
-     * A city that could not promote its database is ranked last, but it speaks first and would choose itself again and
-     * again. So it waits for the others, though not for ever: one of them may be unable to speak.
+     * What keeps the primary from starting, such as a full disk, often ends the next member's promotion too. Nobody
+     * would know then whether that one acknowledged a write, and a human would have to decide.
+     */
+    private static Optional<String> trouble(Snapshot s, Reachable q, EpochRecord last) {
+        return last.receipts()
+                .leader(s.self())
+                .filter(s.starts().failed()::contains)
+                .map(primary -> primary + " doesn't start, and the cause may stop this city's other members too")
+                .or(() -> Optional.of("this city's API server is too slow, or its Patroni promotes no member")
+                        .filter(_ -> balked(s, q)));
+    }
+
+    /**
+     * A city that could not be primary is ranked last, but it speaks first and would choose itself again and again.
+     * So it waits for the others, though not for ever: one of them may be unable to speak.
      */
     static boolean letsOthersSpeak(Snapshot s, Reachable q, EpochRecord last) {
-        Beacon own = q.beacons().get(s.self());
         return last.city().equals(s.self())
-                && own != null
-                && own.standing().balked()
+                && balked(s, q)
                 && q.holderGoneFor().compareTo(s.estate().timing().lease()) < 0;
+    }
+
+    private static boolean balked(Snapshot s, Reachable q) {
+        Beacon own = q.beacons().get(s.self());
+        return own != null && own.standing().balked();
     }
 
     /** In a pause no other city takes over, but this one may take its own primacy back. */

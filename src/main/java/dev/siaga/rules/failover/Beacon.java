@@ -84,7 +84,8 @@ public record Beacon(
 
     /**
      * How a city stands beside its database. {@code crowded} says which members share a place, if any do; {@code degraded} what else makes the
-     * estate weaker while its writes are safe. {@code balked}: it won the last epoch, and none of its members became primary in it.
+     * estate weaker while its writes are safe. {@code balked}: it won the last epoch, and none of its members became primary in it, or its
+     * API server was too slow to keep the permit.
      */
     public record Standing(Optional<String> crowded, Services services, List<String> degraded, boolean balked) {
         /** Nothing is known to be wrong. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Who may be promoted, best first: cities with a live beacon, the epoch's system identifier, a log that is part of its lineage, a sound fence
- * and a healthy member. One that won last and could not make its database primary goes last: whatever keeps it from that may last. A later
+ * and a healthy member. One that won last and could not be primary goes last: whatever keeps it from that may last. A later
  * timeline than the recorded one is a promotion that its city had no time to record, and so goes first; then the highest received position
  * wins, and ties fall to the old holder, which has come back to its senses and needs no move, then to the policy's order. Every city ranks
  * the same beacons and so agrees.

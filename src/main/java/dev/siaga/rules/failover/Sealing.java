@@ -128,7 +128,8 @@ final class Sealing {
                                             "%s isn't heard of: asking every city what it has".formatted(last.city()))
                                     : hold(last, "its database can't be reached"));
         }
-        boolean said = Answers.of(s, q, last).from(s.self());
+        Answers told = Answers.of(s, q, last);
+        boolean said = told.from(s.self());
         Optional<String> abstains = Abstention.why(s);
         if (abstains.isPresent()) {
             return abstains.map(
@@ -140,7 +141,7 @@ final class Sealing {
                     Reason.HOLDER_SUSPECTED,
                     "this city receives nothing from %s any more, and says what it has".formatted(last.city())));
         }
-        return elect(s, q, last, stopped);
+        return elect(s, q, told, stopped);
     }
 
     private static boolean silentFor(Snapshot s, Duration least) {
@@ -150,8 +151,8 @@ final class Sealing {
                 .isPresent();
     }
 
-    private static Optional<FailoverDecision> elect(Snapshot s, Reachable q, EpochRecord last, boolean stopped) {
-        Answers told = Answers.of(s, q, last);
+    private static Optional<FailoverDecision> elect(Snapshot s, Reachable q, Answers told, boolean stopped) {
+        EpochRecord last = told.last();
         boolean all = living(s, q, last).stream().allMatch(told::from);
         if (told.certain() && (all || !Abstention.letsOthersSpeak(s, q, last))) {
             return choose(s, last, told, stopped);

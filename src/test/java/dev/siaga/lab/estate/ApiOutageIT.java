@@ -1,6 +1,8 @@
 package dev.siaga.lab.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
 import java.time.Duration;
@@ -8,10 +10,14 @@ import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A city that loses its own API server for so long that everything which waits for it has given up. */
+/** A city that loses its own API server for so long that everything which waits for it has given up, or
+ * whose API server stays slow. */
 @Tag("slow")
 class ApiOutageIT extends FaultScenario {
     private static final Duration OUTAGE = Duration.ofSeconds(100);
+    private static final String API_SERVER = "kube-apiserver";
+    private static final Duration ASLEEP = Duration.ofMillis(5500);
+    private static final Duration AWAKE = Duration.ofMillis(500);
 
     @Test
     @Fault("api-down-100s")
@@ -37,5 +43,30 @@ class ApiOutageIT extends FaultScenario {
                 running().policies().epoch() - epochBefore(),
                 new FenceWatch(running()).restarts(old()) - restarts);
         assertEquals(epochBefore() + 1, running().policies().epoch(), "one move in all");
+    }
+
+    @Test
+    @Fault("api-stays-slow")
+    void a_primary_city_whose_api_server_stays_slow_does_not_take_primacy_back_for_ever() {
+        running().until("another city to write", PATIENCE.multipliedBy(2), () -> {
+            answerLate();
+            return moves() > 0;
+        });
+
+        assertNotEquals(old(), running().settle());
+        long epochs = running().policies().epoch() - epochBefore();
+        tell("api-stays-slow epochs=" + epochs);
+        assertTrue(epochs <= 4, "the slow city won again and again: " + epochs + " epochs");
+    }
+
+    /** So late that permits run out, but soon enough that the city is still heard of. */
+    private void answerLate() {
+        lab().stopProcess(old().name(), API_SERVER);
+        try {
+            RunningEstate.last(ASLEEP);
+        } finally {
+            lab().continueProcess(old().name(), API_SERVER);
+        }
+        RunningEstate.last(AWAKE);
     }
 }

@@ -76,6 +76,16 @@ class AbstentionTest {
                 Reason.YIELDING, decision(balked.beacon(sealed(BANDUNG, 1000))).reason());
     }
 
+    @Test
+    void one_that_could_not_be_primary_yields_though_it_has_most_if_the_others_have_every_acknowledged_write() {
+        Beacon most = sealed(JAKARTA, 1200);
+        Given balked = stopped().beacon(most.standing(most.standing().balked(true)));
+
+        assertInstanceOf(TellSeal.class, decision(balked));
+        assertEquals(Optional.empty(), says(snapshot(balked, Starts.UNKNOWN)));
+        assertTrue(says(snapshot(balked.without(SURABAYA), Starts.UNKNOWN)).isPresent());
+    }
+
     private static FailoverDecision decision(Given given) {
         return FailoverDecider.decide(snapshot(given, Starts.UNKNOWN));
     }
