@@ -75,8 +75,14 @@ public final class LastReign {
         return last.epoch() > 0 && last.epoch() == permit.epoch() ? Optional.of(last.primary()) : Optional.empty();
     }
 
-    /** Whether this city won, and could not be primary: for its database, or for its API server. */
+    /**
+     * Whether this city won, and could not be primary: for its database, or for its API server. Never in a pause: no
+     * other city takes over then, so this one must not yield to them.
+     */
     boolean balked(EstateRuntime estate, Instant now) {
+        if (estate.estate().paused()) {
+            return false;
+        }
         Permit permit = estate.permit();
         return permit instanceof Permit.Primary p && p.epoch() == balked
                 || estate.reading()

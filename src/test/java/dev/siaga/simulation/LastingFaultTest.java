@@ -56,6 +56,19 @@ class LastingFaultTest {
         });
     }
 
+    /** In a pause no other city takes over, so nobody may wait for that. */
+    @ParameterizedTest
+    @CsvSource({"API_SLOW, ALONE", "API_SLOW, WAIT", "CITY_CUT_OFF, WAIT", "POWER_CUT, WAIT"})
+    void a_pause_lasts_longer_than_a_fault_of_the_primarys_city(Fault fault, Estate.Commits commits) {
+        writesAgain(3, commits, (estate, primary) -> {
+            Estate paused = estate.scenario.policy(Optional.empty(), true, false);
+            estate.cities.forEach(city -> estate.policyIn(city, paused));
+            Runnable heal = new Breakage(estate).of(fault, primary.city).orElseThrow();
+            estate.world.run(estate.world.now() + 120 * World.S);
+            heal.run();
+        });
+    }
+
     @ParameterizedTest
     @CsvSource({"3, ALONE", "3, WAIT", "5, WAIT"})
     void every_disk_of_the_primarys_city_is_full(int cities, Estate.Commits commits) {

@@ -33,18 +33,24 @@ final class Restraint {
     private static boolean moves(Snapshot s, FailoverDecision decision) {
         return switch (decision) {
             case Contend contend ->
-                (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.HOLDER_SEALED)
-                        && s.quorum() instanceof Quorum.Reachable q
-                        && q.epoch().filter(e -> e.city().equals(s.self())).isEmpty();
+                (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.HOLDER_SEALED) && !wonLast(s);
             case StepDown stepDown -> stepDown.reason() == Reason.DATABASE_DOWN;
             case Demote demote ->
                 s.quorum() instanceof Quorum.Reachable q
                         && q.epoch().flatMap(EpochRecord::successor).isEmpty();
             case FailoverDecision.AwaitReceipts leadIn -> leadIn.reason() == Reason.SWITCHING;
-            case FailoverDecision.WriteReceipts written -> written.reason() != Reason.COMMITS_AWAITED;
-            case FailoverDecision.StopReceiving _, FailoverDecision.TellSeal _ -> true;
+            case FailoverDecision.WriteReceipts written ->
+                written.reason() == Reason.HOLDER_SUSPECTED ? !wonLast(s) : written.reason() != Reason.COMMITS_AWAITED;
+            case FailoverDecision.TellSeal _ -> !wonLast(s);
+            case FailoverDecision.StopReceiving _ -> true;
             default -> false;
         };
+    }
+
+    /** Where commits wait, such a city must also say what it has before it can take primacy back. */
+    private static boolean wonLast(Snapshot s) {
+        return s.quorum() instanceof Quorum.Reachable q
+                && q.epoch().filter(e -> e.city().equals(s.self())).isPresent();
     }
 
     private static boolean changes(FailoverDecision decision) {
