@@ -13,9 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -25,6 +28,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.ExpectedConditions;
+import org.openqa.selenium.support.ui.FluentWait;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** Chromium without a window, as Debian ships it, looking at one page. What it saw is kept in target/page. */
@@ -86,14 +90,31 @@ public final class Browser implements AutoCloseable {
 
     /** What of these a reader sees, by the names that their elements have in the page. */
     List<String> visible(String selector) {
-        return driver.findElements(By.cssSelector(selector)).stream()
+        return unreplaced(() -> driver.findElements(By.cssSelector(selector)).stream()
                 .filter(WebElement::isDisplayed)
                 .map(element -> element.getDomAttribute("id"))
-                .toList();
+                .toList());
     }
 
     void click(String selector) {
-        awaited(selector).click();
+        unreplaced(() -> {
+            awaited(selector).click();
+            return selector;
+        });
+    }
+
+    /** A live page replaces its parts at any time, also between finding an element and using it. */
+    private <T> T unreplaced(Supplier<T> use) {
+        var result = new AtomicReference<T>();
+        new FluentWait<>(use)
+                .withTimeout(PATIENCE)
+                .pollingEvery(Duration.ofMillis(50))
+                .ignoring(StaleElementReferenceException.class)
+                .until(step -> {
+                    result.set(step.get());
+                    return true;
+                });
+        return result.get();
     }
 
     private WebElement awaited(String selector) {
@@ -105,11 +126,11 @@ public final class Browser implements AutoCloseable {
     }
 
     public String text(String selector) {
-        return driver.findElement(By.cssSelector(selector)).getText();
+        return unreplaced(() -> driver.findElement(By.cssSelector(selector)).getText());
     }
 
     String attribute(String selector, String name) {
-        return driver.findElement(By.cssSelector(selector)).getDomAttribute(name);
+        return unreplaced(() -> driver.findElement(By.cssSelector(selector)).getDomAttribute(name));
     }
 
     String address() {
@@ -119,7 +140,7 @@ public final class Browser implements AutoCloseable {
     /** Looks often, for what is awaited is to be timed. */
     public void await(Duration most, String selector, String content) {
         new WebDriverWait(driver, most, Duration.ofMillis(50))
-                .ignoring(org.openqa.selenium.StaleElementReferenceException.class)
+                .ignoring(StaleElementReferenceException.class)
                 .withMessage(() -> "'%s' at %s; it shows: %s".formatted(content, selector, text("body")))
                 .until(d -> d.findElements(By.cssSelector(selector)).stream()
                         .anyMatch(e -> e.getText().contains(content)));
