@@ -58,7 +58,14 @@ class LastingFaultTest {
 
     /** In a pause no other city takes over, so nobody may wait for that. */
     @ParameterizedTest
-    @CsvSource({"API_SLOW, ALONE", "API_SLOW, WAIT", "CITY_CUT_OFF, WAIT", "POWER_CUT, WAIT"})
+    @CsvSource({
+        "API_SLOW, ALONE",
+        "API_SLOW, WAIT",
+        "API_DOWN, ALONE",
+        "API_DOWN, WAIT",
+        "CITY_CUT_OFF, WAIT",
+        "POWER_CUT, WAIT"
+    })
     void a_pause_lasts_longer_than_a_fault_of_the_primarys_city(Fault fault, Estate.Commits commits) {
         writesAgain(3, commits, (estate, primary) -> {
             Estate paused = estate.scenario.policy(Optional.empty(), true, false);

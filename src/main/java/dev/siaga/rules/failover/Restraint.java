@@ -34,7 +34,7 @@ final class Restraint {
         return switch (decision) {
             case Contend contend ->
                 (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.HOLDER_SEALED) && !wonLast(s);
-            case StepDown stepDown -> stepDown.reason() == Reason.DATABASE_DOWN;
+            case StepDown stepDown -> stepDown.reason() == Reason.DATABASE_DOWN && !namedInVain(s);
             case Demote demote ->
                 s.quorum() instanceof Quorum.Reachable q
                         && q.epoch().flatMap(EpochRecord::successor).isEmpty();
@@ -45,6 +45,13 @@ final class Restraint {
             case FailoverDecision.StopReceiving _ -> true;
             default -> false;
         };
+    }
+
+    /** The city has won with a member that Patroni won't promote. It can name another one only in the next epoch. */
+    private static boolean namedInVain(Snapshot s) {
+        return s.lastPrimary().isEmpty()
+                && s.permit() instanceof Permit.Primary permit
+                && permit.member().filter(s.evidence()::passesOver).isPresent();
     }
 
     /** Where commits wait, such a city must also say what it has before it can take primacy back. */
