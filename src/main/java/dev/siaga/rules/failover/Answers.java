@@ -1,7 +1,8 @@
 package dev.siaga.rules.failover;
 
+import static dev.siaga.rules.failover.CandidateRanking.BY_LOG;
+
 import dev.siaga.rules.words.City;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,9 +11,6 @@ import java.util.stream.Collectors;
 
 /** The cities that have answered the last suspicion with a seal, and what follows from what they have. */
 record Answers(Estate estate, EpochRecord last, List<Beacon> told) {
-    private static final Comparator<Beacon> BY_LOG =
-            Comparator.comparingLong(Beacon::timeline).thenComparing(Beacon::position);
-
     static Answers of(Snapshot s, Quorum.Reachable q, EpochRecord last) {
         return new Answers(s.estate(), last, List.copyOf(q.beacons().values()))
                 .only(b -> b.seal().filter(seal -> seal.answers(last)).isPresent());

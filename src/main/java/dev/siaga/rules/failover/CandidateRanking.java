@@ -13,6 +13,10 @@ import java.util.Optional;
  * the same beacons and so agrees.
  */
 public final class CandidateRanking {
+    /** The city with least comes first. */
+    static final Comparator<Beacon> BY_LOG =
+            Comparator.comparingLong(Beacon::timeline).thenComparing(Beacon::position);
+
     private CandidateRanking() {}
 
     public static List<Beacon> rank(Estate estate, EpochRecord last, Collection<Beacon> beacons) {
@@ -21,9 +25,7 @@ public final class CandidateRanking {
                 .filter(Beacon::canBePromoted)
                 .filter(b -> sameSystem(last, b) && inLineage(last, b))
                 .sorted(Comparator.comparing((Beacon b) -> b.standing().balked())
-                        .thenComparing(Comparator.comparingLong(Beacon::timeline)
-                                .thenComparing(Beacon::position)
-                                .reversed())
+                        .thenComparing(BY_LOG.reversed())
                         .thenComparing(b -> !b.city().equals(last.city()))
                         .thenComparing(b -> estate.rank(b.city())))
                 .toList();
@@ -79,14 +81,18 @@ public final class CandidateRanking {
 
     /**
      * Whom the cities agree on. Where nothing beyond the recovery point may be lost, whoever is within it goes before those that are not, even one
-     * that has balked.
+     * that has balked. Where commits waited, nobody can tell here which of them were acknowledged: a city that has
+     * balked then comes last only among those that have as much.
      */
     static Optional<Beacon> best(Estate estate, EpochRecord last, List<Beacon> ranked) {
-        return ranked.stream()
+        List<Beacon> order = last.receipts().waits()
+                ? ranked.stream().sorted(BY_LOG.reversed()).toList()
+                : ranked;
+        return order.stream()
                 .filter(b -> estate.onRpoBreach() == Estate.OnRpoBreach.HOLD
                         && beyondRecoveryPoint(estate, last, b).isEmpty())
                 .findFirst()
-                .or(() -> ranked.stream().findFirst());
+                .or(() -> order.stream().findFirst());
     }
 
     /** How far a candidate is behind the last known primary position, when that is more than the policy lets anybody lose. */

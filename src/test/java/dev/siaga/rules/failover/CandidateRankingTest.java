@@ -54,6 +54,28 @@ class CandidateRankingTest {
         assertEquals(List.of(BANDUNG), ranked(won, onTimelineTwo(BANDUNG), onTimelineTwo(SURABAYA)));
     }
 
+    @Test
+    void whereCommitsWaitedTheCityWithMostGoesFirstThoughItHasBalked() {
+        assertEquals(JAKARTA, bestAfterJakartaBalked(SynchronousGiven.PROVED, 1001));
+    }
+
+    @Test
+    void itGoesLastAmongEqualsAndWhereCommitsDidNotWait() {
+        assertEquals(BANDUNG, bestAfterJakartaBalked(SynchronousGiven.PROVED, 1000));
+        assertEquals(BANDUNG, bestAfterJakartaBalked(Receipts.NONE, 1001));
+    }
+
+    private static City bestAfterJakartaBalked(Receipts receipts, long position) {
+        Estate estate = Given.in(BANDUNG).promotingOnBreach().snapshot().estate();
+        EpochRecord last = SynchronousGiven.record(receipts);
+        Beacon holder = Given.beacon(JAKARTA, Beacon.Role.READ_ONLY, position);
+        List<Beacon> beacons = List.of(
+                holder.standing(holder.standing().balked(true)), Given.beacon(BANDUNG, Beacon.Role.STANDBY, 1000));
+        return CandidateRanking.best(estate, last, CandidateRanking.rank(estate, last, beacons))
+                .orElseThrow()
+                .city();
+    }
+
     private static List<City> ranked(EpochRecord last, Beacon... beacons) {
         return CandidateRanking.rank(Given.in(JAKARTA).snapshot().estate(), last, List.of(beacons)).stream()
                 .map(Beacon::city)
