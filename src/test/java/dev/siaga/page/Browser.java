@@ -28,7 +28,6 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.ExpectedConditions;
-import org.openqa.selenium.support.ui.FluentWait;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** Chromium without a window, as Debian ships it, looking at one page. What it saw is kept in target/page. */
@@ -106,14 +105,10 @@ public final class Browser implements AutoCloseable {
     /** A live page replaces its parts at any time, also between finding an element and using it. */
     private <T> T unreplaced(Supplier<T> use) {
         var result = new AtomicReference<T>();
-        new FluentWait<>(use)
-                .withTimeout(PATIENCE)
-                .pollingEvery(Duration.ofMillis(50))
-                .ignoring(StaleElementReferenceException.class)
-                .until(step -> {
-                    result.set(step.get());
-                    return true;
-                });
+        patiently().ignoring(StaleElementReferenceException.class).until(_ -> {
+            result.set(use.get());
+            return true;
+        });
         return result.get();
     }
 

@@ -13,8 +13,7 @@ final class Abstention {
      */
     static Optional<String> why(Snapshot s) {
         return s.quorum() instanceof Reachable q
-                ? q.epoch()
-                        .filter(last -> last.city().equals(s.self()))
+                ? s.wonLast()
                         .flatMap(last -> trouble(s, q, last).filter(_ -> othersGoOn(s, q, last)))
                         .map(trouble -> trouble + ": another city takes over")
                 : Optional.empty();

@@ -148,9 +148,7 @@ public final class FailoverDecider {
                                     limit.toSeconds(),
                                     shortReigns == 0 ? "" : " (more than usual, for the last reign was short)"));
         }
-        Optional<String> passedOver = s.permit() instanceof Permit.Primary permit
-                ? permit.member().filter(seen::passesOver)
-                : Optional.empty();
+        Optional<String> passedOver = s.passedOver();
         if (passedOver.isPresent()) {
             return new StepDown(
                     h.epoch(),

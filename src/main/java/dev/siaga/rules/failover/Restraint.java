@@ -29,19 +29,23 @@ final class Restraint {
         return decision;
     }
 
-    /** A city that takes back its own primacy, or that of an estate nobody holds yet, moves nothing. */
+    /**
+     * A city that takes back its own primacy, or that of an estate nobody holds yet, moves nothing. Where commits wait,
+     * it must say what it has before it can.
+     */
     private static boolean moves(Snapshot s, FailoverDecision decision) {
+        boolean another = s.wonLast().isEmpty();
         return switch (decision) {
             case Contend contend ->
-                (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.HOLDER_SEALED) && !wonLast(s);
+                (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.HOLDER_SEALED) && another;
             case StepDown stepDown -> stepDown.reason() == Reason.DATABASE_DOWN && !namedInVain(s);
             case Demote demote ->
                 s.quorum() instanceof Quorum.Reachable q
                         && q.epoch().flatMap(EpochRecord::successor).isEmpty();
             case FailoverDecision.AwaitReceipts leadIn -> leadIn.reason() == Reason.SWITCHING;
             case FailoverDecision.WriteReceipts written ->
-                written.reason() == Reason.HOLDER_SUSPECTED ? !wonLast(s) : written.reason() != Reason.COMMITS_AWAITED;
-            case FailoverDecision.TellSeal _ -> !wonLast(s);
+                written.reason() == Reason.HOLDER_SUSPECTED ? another : written.reason() != Reason.COMMITS_AWAITED;
+            case FailoverDecision.TellSeal _ -> another;
             case FailoverDecision.StopReceiving _ -> true;
             default -> false;
         };
@@ -49,15 +53,7 @@ final class Restraint {
 
     /** The city has won with a member that Patroni won't promote. It can name another one only in the next epoch. */
     private static boolean namedInVain(Snapshot s) {
-        return s.lastPrimary().isEmpty()
-                && s.permit() instanceof Permit.Primary permit
-                && permit.member().filter(s.evidence()::passesOver).isPresent();
-    }
-
-    /** Where commits wait, such a city must also say what it has before it can take primacy back. */
-    private static boolean wonLast(Snapshot s) {
-        return s.quorum() instanceof Quorum.Reachable q
-                && q.epoch().filter(e -> e.city().equals(s.self())).isPresent();
+        return s.lastPrimary().isEmpty() && s.passedOver().isPresent();
     }
 
     private static boolean changes(FailoverDecision decision) {

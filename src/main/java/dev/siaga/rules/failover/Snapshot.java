@@ -94,6 +94,18 @@ public record Snapshot(
         return !last.isEmpty() && last.stream().allMatch(are);
     }
 
+    /** The estate's last epoch, if this city has won it. */
+    Optional<EpochRecord> wonLast() {
+        return quorum instanceof Quorum.Reachable q
+                ? q.epoch().filter(last -> last.city().equals(self))
+                : Optional.empty();
+    }
+
+    /** The only member that the permit lets lead, if Patroni won't promote it. */
+    Optional<String> passedOver() {
+        return permit instanceof Permit.Primary p ? p.member().filter(evidence::passesOver) : Optional.empty();
+    }
+
     /** The highest epoch that anybody who is heard of ever saw. After the quorum lost data its own record says less. */
     public long knownEpoch() {
         return quorum instanceof Quorum.Reachable q
