@@ -72,6 +72,9 @@ final class Sealing {
                     Reason.FENCING,
                     "waiting until no member of this city accepts writes: only then it knows what it has"));
         }
+        if (!own && Fence.said(q, last)) {
+            return Optional.of(hold(last, "it has stopped: looking at what has arrived from it"));
+        }
         return stopped && !own && !s.evidence().standsBy()
                 ? unlessAllIsKnown(s, last)
                 : lost ? stopReceiving(s, q, last) : Optional.empty();
@@ -104,13 +107,10 @@ final class Sealing {
         if (!due || last.city().equals(s.self()) || !s.evidence().standsBy()) {
             return Optional.empty();
         }
-        return Optional.of(
-                Fence.said(q, last)
-                        ? hold(last, "it has stopped: looking at what has arrived from it")
-                        : new StopReceiving(
-                                last.epoch(),
-                                Reason.HOLDER_SUSPECTED,
-                                "%s can't be reached: this city stops receiving from it".formatted(last.city())));
+        return Optional.of(new StopReceiving(
+                last.epoch(),
+                Reason.HOLDER_SUSPECTED,
+                "%s can't be reached: this city stops receiving from it".formatted(last.city())));
     }
 
     private static Optional<FailoverDecision> advance(

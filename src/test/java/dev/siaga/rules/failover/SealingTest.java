@@ -185,6 +185,23 @@ class SealingTest {
         assertInstanceOf(Contend.class, decision(given.promotingOnBreach(), lost(Optional.empty())));
     }
 
+    /** Its log may be the longest, of writes that nobody acknowledged. The others are about to say what they have. */
+    @Test
+    void once_the_holder_says_it_has_stopped_that_city_looks_and_speaks_like_every_other() {
+        for (Given given : List.of(stopped(SUSPECTED, 0), stopped(SUSPECTED, 0).promotingOnBreach())) {
+            given.beacon(Given.beacon(BANDUNG, Beacon.Role.READ_ONLY, 1200))
+                    .permit(new Permit.Primary(0, Given.NOW.minusSeconds(120)))
+                    .evidence(Given.readOnly());
+
+            assertEquals(
+                    new Hold(
+                            Reason.HOLDER_SUSPECTED,
+                            "jakarta is suspected: it has stopped: looking at what has arrived from it"),
+                    decision(given, Streams.UNKNOWN));
+            assertInstanceOf(TellSeal.class, decision(given.vacantFor(Duration.ofSeconds(1)), Streams.UNKNOWN));
+        }
+    }
+
     /** Jakarta won, hasn't written yet, and somebody deletes its permit: once its time is up it says what it has, like every other city. */
     @Test
     void a_last_holder_whose_permit_was_deleted_speaks_once_it_has_certainly_stopped() {
