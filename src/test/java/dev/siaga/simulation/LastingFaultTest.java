@@ -7,6 +7,7 @@ import dev.siaga.rules.failover.Estate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,26 @@ class LastingFaultTest {
         writesAgain(cities, commits, (_, primary) -> {
             primary.city.members.forEach(member -> member.database.diskFull = true);
             primary.database.crash();
+        });
+    }
+
+    /** Each city has tried in vain by then. Where commits wait, the winner needs a second city that works. */
+    @ParameterizedTest
+    @CsvSource({"ALONE, 1, 1", "ALONE, 2, 2", "WAIT, 1, 2"})
+    void no_city_can_promote_its_database_and_then_only_others_than_the_primarys(
+            Estate.Commits commits, int first, int last) {
+        writesAgain(3, commits, (estate, primary) -> {
+            List<Runnable> heal = IntStream.range(0, 3)
+                    .mapToObj(after -> estate.cities.get((primary.city.index + after) % 3))
+                    .map(city -> new Breakage(estate)
+                            .of(Fault.PATRONI_WITHOUT_API, city)
+                            .orElseThrow())
+                    .toList();
+            estate.world.run(estate.world.now() + 400 * World.S);
+            assertEquals(List.of(), estate.witness.accepting());
+
+            heal.subList(first, last + 1).forEach(Runnable::run);
+            estate.world.run(estate.world.now() + 200 * World.S);
         });
     }
 

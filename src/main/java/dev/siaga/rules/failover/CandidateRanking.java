@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Who may be promoted, best first: cities with a live beacon, the epoch's system identifier, a log that is part of its lineage, a sound fence
- * and a healthy member. One that won last and could not be primary goes last: whatever keeps it from that may last. A later
+ * and a healthy member. Those that won and could not be primary go last, and take turns: whatever keeps them from that may last. A later
  * timeline than the recorded one is a promotion that its city had no time to record, and so goes first; then the highest received position
  * wins, and ties fall to the old holder, which has come back to its senses and needs no move, then to the policy's order. Every city ranks
  * the same beacons and so agrees.
@@ -24,11 +24,19 @@ public final class CandidateRanking {
                 .filter(b -> estate.cities().contains(b.city()))
                 .filter(Beacon::canBePromoted)
                 .filter(b -> sameSystem(last, b) && inLineage(last, b))
-                .sorted(Comparator.comparing((Beacon b) -> b.standing().balked())
+                .sorted(Comparator.comparingLong((Beacon b) -> triedInVain(last, b))
                         .thenComparing(BY_LOG.reversed())
                         .thenComparing(b -> !b.city().equals(last.city()))
                         .thenComparing(b -> estate.rank(b.city())))
                 .toList();
+    }
+
+    /**
+     * The epoch in which a city has balked, or zero. The one whose try is oldest goes first: otherwise the one with
+     * most would try for ever, while another one may have been repaired.
+     */
+    private static long triedInVain(EpochRecord last, Beacon city) {
+        return city.standing().balked() ? dataOf(city, last) : 0;
     }
 
     /** Why a city's data isn't the estate's, so that no other city may follow it; empty when it is. */

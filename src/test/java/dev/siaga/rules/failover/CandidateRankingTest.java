@@ -65,15 +65,41 @@ class CandidateRankingTest {
         assertEquals(BANDUNG, bestAfterJakartaBalked(Receipts.NONE, 1001));
     }
 
+    @Test
+    void ofThoseThatHaveBalkedTheOneWhoseTryIsOldestGoesFirst() {
+        assertEquals(
+                List.of(SURABAYA, BANDUNG, JAKARTA),
+                ranked(
+                        Given.record(3, JAKARTA),
+                        balked(JAKARTA, 3, 1000),
+                        balked(BANDUNG, 2, 990),
+                        balked(SURABAYA, 1, 980)));
+    }
+
     private static City bestAfterJakartaBalked(Receipts receipts, long position) {
         Estate estate = Given.in(BANDUNG).promotingOnBreach().snapshot().estate();
         EpochRecord last = SynchronousGiven.record(receipts);
-        Beacon holder = Given.beacon(JAKARTA, Beacon.Role.READ_ONLY, position);
-        List<Beacon> beacons = List.of(
-                holder.standing(holder.standing().balked(true)), Given.beacon(BANDUNG, Beacon.Role.STANDBY, 1000));
+        List<Beacon> beacons = List.of(balked(JAKARTA, 1, position), Given.beacon(BANDUNG, Beacon.Role.STANDBY, 1000));
         return CandidateRanking.best(estate, last, CandidateRanking.rank(estate, last, beacons))
                 .orElseThrow()
                 .city();
+    }
+
+    private static Beacon balked(City city, long epoch, long position) {
+        Beacon said = new Beacon(
+                city,
+                Beacon.Role.READ_ONLY,
+                2,
+                2,
+                Optional.of(Given.SYSTEM),
+                1,
+                new Lsn(position),
+                epoch,
+                Given.GRACE,
+                epoch,
+                epoch,
+                Optional.empty());
+        return said.standing(said.standing().balked(true));
     }
 
     private static List<City> ranked(EpochRecord last, Beacon... beacons) {
