@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * One city is broken, and stays so: the estate writes again without a human. In a random history each fault ends, so
+ * A city is broken, and stays so: the estate writes again without a human. In a random history each fault ends, so
  * none of them shows an estate that only waits for that.
  */
 class LastingFaultTest {
@@ -118,14 +118,39 @@ class LastingFaultTest {
         });
     }
 
+    /** The other city's operator lives, but can't say what its database has. The third city must write alone. */
+    @ParameterizedTest
+    @EnumSource(names = {"OPERATOR_BLIND", "PATRONI_WITHOUT_API"})
+    void a_second_city_is_broken_and_the_policy_permits_a_loss(Fault fault) {
+        writesAgain(3, Estate.Commits.WAIT_OR_DEGRADE, Estate.OnRpoBreach.PROMOTE, (estate, primary) -> {
+            strike(estate, fault, estate.cities.get((primary.city.index + 1) % 3));
+            strike(estate, Fault.POWER_CUT, primary.city);
+            estate.world.run(estate.world.now() + 60 * World.S);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OPERATOR_BLIND", "PATRONI_WITHOUT_API", "POWER_CUT"})
+    void two_of_five_cities_are_broken(Fault fault) {
+        writesAgain(5, Estate.Commits.WAIT, (estate, primary) -> {
+            strike(estate, fault, estate.cities.get((primary.city.index + 1) % 5));
+            strike(estate, Fault.POWER_CUT, primary.city);
+        });
+    }
+
     private static void strike(SimEstate estate, Fault fault, SimCity city) {
         assertTrue(new Breakage(estate).of(fault, city).isPresent());
     }
 
     private static void writesAgain(int cities, Estate.Commits commits, BiConsumer<SimEstate, Member> fault) {
+        writesAgain(cities, commits, Estate.OnRpoBreach.HOLD, fault);
+    }
+
+    private static void writesAgain(
+            int cities, Estate.Commits commits, Estate.OnRpoBreach onRpoBreach, BiConsumer<SimEstate, Member> fault) {
         LongStream.range(1, 100)
                 .mapToObj(seed -> new SimEstate(seed, cities, commits, Mutant.NONE, null))
-                .filter(estate -> usual(estate.scenario))
+                .filter(estate -> usual(estate.scenario) && estate.scenario.onRpoBreach() == onRpoBreach)
                 .limit(ESTATES)
                 .forEach(estate -> {
                     World world = estate.world;
@@ -144,7 +169,6 @@ class LastingFaultTest {
         return !drawn.operatorsOnly()
                 && drawn.members() > 1
                 && drawn.timing().lease().toSeconds() == 8
-                && drawn.onRpoBreach() == Estate.OnRpoBreach.HOLD
                 && drawn.failback() == Estate.Failback.MANUAL;
     }
 }

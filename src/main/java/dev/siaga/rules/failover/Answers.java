@@ -17,7 +17,11 @@ record Answers(Estate estate, EpochRecord last, List<Beacon> told) {
     }
 
     boolean from(City city) {
-        return told.stream().anyMatch(b -> b.city().equals(city));
+        return seal(city).isPresent();
+    }
+
+    Optional<Seal> seal(City city) {
+        return told.stream().filter(b -> b.city().equals(city)).findFirst().flatMap(Beacon::seal);
     }
 
     Answers without(City city) {

@@ -75,9 +75,11 @@ final class Sealing {
         if (!own && Fence.said(q, last)) {
             return Optional.of(hold(last, "it has stopped: looking at what has arrived from it"));
         }
-        return stopped && !own && !s.evidence().standsBy()
-                ? unlessAllIsKnown(s, last)
-                : lost ? stopReceiving(s, q, last) : Optional.empty();
+        // An old primary's city that hasn't turned to the holder yet has nothing from it, and can't tell who has.
+        if (stopped && !own && (!s.evidence().standsBy() || Doubt.goesOnWithout(s, q, last))) {
+            return Doubt.unlessPermitted(s, Answers.of(s, q, last));
+        }
+        return lost ? stopReceiving(s, q, last) : Optional.empty();
     }
 
     /** The quorum may have lost its leader together with the holder. A city that has begun to let go of the holder doesn't turn back to it for that. */
@@ -153,7 +155,7 @@ final class Sealing {
 
     private static Optional<FailoverDecision> elect(Snapshot s, Reachable q, Answers told, boolean stopped) {
         EpochRecord last = told.last();
-        boolean all = living(s, q, last).stream().allMatch(told::from);
+        boolean all = Doubt.unanswered(s, q, told).isEmpty();
         if (told.certain() && (all || !Abstention.letsOthersSpeak(s, q, last))) {
             return choose(s, last, told, stopped);
         }
@@ -162,34 +164,7 @@ final class Sealing {
                     ? Optional.empty()
                     : Optional.of(hold(last, "waiting for other cities to say the same"));
         }
-        if (!all) {
-            return Optional.of(hold(last, "waiting until every city that is heard of has said what it has"));
-        }
-        return unlessAllIsKnown(s, last);
-    }
-
-    /**
-     * Where what every city has is known, or need not be, it is from here on a failover like any other. An old primary's city that hasn't turned to the holder yet has nothing from it, and
-     * can't tell who has.
-     */
-    private static Optional<FailoverDecision> unlessAllIsKnown(Snapshot s, EpochRecord last) {
-        return !last.receipts().waits() || s.estate().onRpoBreach() == Estate.OnRpoBreach.PROMOTE
-                ? Optional.empty()
-                : Optional.of(new Hold(
-                        Reason.RECOVERY_POINT_EXCEEDED,
-                        "commits waited for other cities, and one that isn't heard of, or %s, may have the last of them alone: bring it back, or set onRpoBreach to Promote"
-                                .formatted(last.city())));
-    }
-
-    /** Who is heard of, but for cities that have never followed the holder. */
-    private static List<City> living(Snapshot s, Reachable q, EpochRecord last) {
-        return s.estate().cities().stream()
-                .filter(q.beacons()::containsKey)
-                .filter(city -> {
-                    Beacon said = q.beacons().get(city);
-                    return said.role() != Beacon.Role.READ_ONLY || said.permitEpoch() >= last.epoch();
-                })
-                .toList();
+        return Doubt.decide(s, q, told);
     }
 
     /** Whether these cities have each write that was acknowledged, once all of them have sealed themselves off. */
