@@ -188,13 +188,14 @@ final class Receiving {
                     named(q, known, city).filter(s.streams().lately()::contains).isEmpty();
             next = settled && away ? next.with(city, Set.of()) : next;
         }
-        Receipts last = next.waiting(next.waits() || others(s).allMatch(next.members()::containsKey));
+        boolean whole = others(s).allMatch(next.members()::containsKey);
+        Receipts last = next.waiting(next.waits() || whole);
         return last.equals(record.receipts())
                 ? Optional.empty()
                 : write(
                         record,
                         last,
-                        last.waits()
+                        whole
                                 ? "who has each acknowledged write is known: a failover loses none"
                                 : "another city has all that was acknowledged");
     }
