@@ -5,10 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.rules.failover.Estate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Plays seeds for a test, and says of each that breaks how to play it again. */
 final class Histories {
     private Histories() {}
+
+    /** The faults of these names, with blanks between them. */
+    static List<Fault> faults(String names) {
+        return Stream.of(names.split(" ")).map(Fault::valueOf).toList();
+    }
 
     static void hold(int cities, Estate.Commits commits, List<Long> seeds, List<Fault> faults) {
         List<String> broken = new ArrayList<>();

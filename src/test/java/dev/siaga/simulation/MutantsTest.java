@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,9 +40,7 @@ class MutantsTest {
         "NO_PROMOTION_HOOK, 128, REPLAY_HELD CITY_CUT_OFF OPERATOR_CRASH OPERATOR_WITHOUT_API"
     })
     void a_broken_protocol_is_caught(Mutant mutant, long seed, String faults) {
-        List<Fault> kinds = faults.isEmpty()
-                ? Fault.OF_THE_TESTS
-                : Stream.of(faults.split(" ")).map(Fault::valueOf).toList();
+        List<Fault> kinds = faults.isEmpty() ? Fault.OF_THE_TESTS : Histories.faults(faults);
 
         assertEquals(
                 Optional.empty(),

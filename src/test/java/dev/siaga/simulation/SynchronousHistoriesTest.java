@@ -7,7 +7,6 @@ import dev.siaga.rules.failover.Estate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +49,7 @@ class SynchronousHistoriesTest {
     /** The winner is promoted just after it gave up. The city before it has come back, and {@code Promote} is set. */
     @Test
     void a_policy_that_permits_a_loss_loses_nothing_while_the_cities_that_have_everything_can_take_over() {
-        List<Fault> kinds = faults(
+        List<Fault> kinds = Histories.faults(
                 "DISK_FULL PATRONI_WITHOUT_API API_SLOW API_FREEZE API_DOWN POSTGRES_CRASH POWER_CUT"
                         + " SWITCHOVER REPLAY_HELD OPERATOR_CRASH ADMISSION_LAG REPLICATION_CUT POLICY_RESTRAINED CITY_CUT_OFF");
 
@@ -59,10 +58,6 @@ class SynchronousHistoriesTest {
         assertEquals(Optional.empty(), result.broken());
         assertEquals(2, result.failovers());
         assertEquals(0, result.lostWrites());
-    }
-
-    private static List<Fault> faults(String names) {
-        return Stream.of(names.split(" ")).map(Fault::valueOf).toList();
     }
 
     private static void hold(int cities, Estate.Commits commits, List<Long> seeds) {
@@ -76,7 +71,7 @@ class SynchronousHistoriesTest {
         "ONE_SEAL_TOO_FEW, 28, CITY_CUT_OFF LINK_CUT REPLICATION_CUT"
     })
     void a_broken_protocol_is_caught(Mutant mutant, long seed, String faults) {
-        List<Fault> kinds = faults(faults);
+        List<Fault> kinds = Histories.faults(faults);
         assertEquals(
                 Optional.empty(),
                 History.play(seed, 3, Estate.Commits.WAIT, Mutant.NONE, kinds, null)

@@ -69,7 +69,7 @@ class AbstentionTest {
                 .beacon(Given.beacon(SURABAYA, Beacon.Role.STANDBY, 1000));
         assertInstanceOf(Contend.class, decision(first.beacon(whole)));
 
-        Given balked = first.beacon(whole.standing(whole.standing().balked(true)));
+        Given balked = first.beacon(Given.balked(whole));
         assertEquals(Reason.HOLDER_SUSPECTED, decision(balked).reason());
         assertInstanceOf(Contend.class, decision(balked.vacantFor(Given.TIMING.lease())));
         assertEquals(
@@ -78,8 +78,7 @@ class AbstentionTest {
 
     @Test
     void one_that_could_not_be_primary_yields_though_it_has_most_if_the_others_have_every_acknowledged_write() {
-        Beacon most = sealed(JAKARTA, 1200);
-        Given balked = stopped().beacon(most.standing(most.standing().balked(true)));
+        Given balked = stopped().beacon(Given.balked(sealed(JAKARTA, 1200)));
 
         assertInstanceOf(TellSeal.class, decision(balked));
         assertEquals(Optional.empty(), says(snapshot(balked, Starts.UNKNOWN)));

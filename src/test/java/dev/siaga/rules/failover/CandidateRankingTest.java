@@ -99,7 +99,7 @@ class CandidateRankingTest {
                 epoch,
                 epoch,
                 Optional.empty());
-        return said.standing(said.standing().balked(true));
+        return Given.balked(said);
     }
 
     private static List<City> ranked(EpochRecord last, Beacon... beacons) {

@@ -5,6 +5,7 @@ import static dev.siaga.rules.failover.Given.GRACE;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.NOW;
 import static dev.siaga.rules.failover.Given.SURABAYA;
+import static dev.siaga.rules.failover.Given.balked;
 import static dev.siaga.rules.failover.Given.beacon;
 import static dev.siaga.rules.failover.Given.fenced;
 import static dev.siaga.rules.failover.Given.in;
@@ -768,10 +769,6 @@ class FailoverDeciderTest {
         Beacon b = beacon(city, Beacon.Role.STANDBY, 1000);
         return new Beacon(
                 b.city(), b.role(), 2, 2, Optional.of("another"), 1, b.position(), 1, GRACE, 0, 1, Optional.empty());
-    }
-
-    private static Beacon balked(Beacon b) {
-        return b.standing(b.standing().balked(true));
     }
 
     /** The permit of epoch 1, this long after its end by the slowest clock that a member may have. */

@@ -363,6 +363,11 @@ final class Given {
                 city, role, 2, 2, Optional.of(SYSTEM), 1, new Lsn(position), 1, GRACE, 0, 1, Optional.empty());
     }
 
+    /** The same city, after it has won and could not be primary. */
+    static Beacon balked(Beacon said) {
+        return said.standing(said.standing().balked(true));
+    }
+
     static Beacon fenced(City city, long epoch) {
         return new Beacon(
                 city,
