@@ -118,7 +118,12 @@ public record Beacon(
     }
 
     public boolean canBePromoted() {
-        return healthy > 0 && role != Role.UNKNOWN && unsound.isEmpty();
+        return healthy > 0 && showsLog() && unsound.isEmpty();
+    }
+
+    /** Without a running database nothing is known of a city's data. */
+    boolean showsLog() {
+        return role != Role.UNKNOWN;
     }
 
     /** The same, said by a city that has proved its fence under an epoch. */

@@ -61,7 +61,7 @@ final class Doubt {
      * An operator can live on while its city's database never answers. Half of the rto leaves time to take over. A
      * city that works must have had time to answer, however short the rto is.
      */
-    private static Duration patience(Snapshot s, EpochRecord last) {
+    static Duration patience(Snapshot s, EpochRecord last) {
         return Longer.of(
                 s.estate().timing().recoveryTime().dividedBy(2), last.lease().plus(last.fenceGrace()));
     }

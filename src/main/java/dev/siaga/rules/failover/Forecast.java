@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What would be decided if a city were lost this moment, by the same decider on the same snapshot with that city taken out of it. The fence is
@@ -50,10 +52,16 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
                     Reason.SERVING,
                     holder.get() + " stays primary: a city that only stands by is missed by nobody who writes");
         }
-        boolean sealed = Sealing.couldBeCertain(s.estate(), last, living.keySet());
+        Set<City> answering = living.values().stream()
+                .filter(Beacon::showsLog)
+                .map(Beacon::city)
+                .collect(Collectors.toSet());
+        boolean sealed = Sealing.couldBeCertain(s.estate(), last, answering);
+        boolean awaited = s.estate().commits().synchronous() && answering.size() < living.size();
         Duration within = sealed
                 ? Sealing.patience(s.estate().timing()).plus(TAKE_OVER)
-                : s.estate().timing().lease().plus(last.fenceGrace());
+                : s.estate().timing().lease().plus(awaited ? Doubt.patience(s, last) : last.fenceGrace());
+        living.replaceAll((_, said) -> answered(said, last));
         // Who has sealed itself off is ranked like anybody else: what commits waited for stops nobody then.
         EpochRecord found = sealed ? last.received(Receipts.NONE) : last;
         Quorum.View view = q.setBack() ? Quorum.View.SET_BACK : Quorum.View.CURRENT;
@@ -71,6 +79,13 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
                         decisions.get(next).reason(),
                         next + " takes over: " + decisions.get(next).message()))
                 .orElseGet(() -> nobody(lost, s, decisions));
+    }
+
+    /** So that a hold names only those that won't answer. */
+    private static Beacon answered(Beacon said, EpochRecord last) {
+        return said.showsLog() && !said.city().equals(last.city())
+                ? said.receiving(said.leader(), Optional.of(Sealing.expected(last, said.city())))
+                : said;
     }
 
     /** Of those that don't yield to another one, the first says why. */

@@ -107,18 +107,13 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
                 two.add("no standby city could take over");
             }
             late.stream()
-                    .filter(city -> showsLog(q.beacons().get(city)))
+                    .filter(city -> q.beacons().get(city).showsLog())
                     .forEach(city -> three.add(city + " is further behind than the recovery point allows"));
         }
         standbys.stream()
                 .map(q.beacons()::get)
-                .filter(Readiness::showsLog)
+                .filter(Beacon::showsLog)
                 .forEach(beacon -> CandidateRanking.stranger(epoch, beacon)
                         .ifPresent(why -> three.add(beacon.city() + " " + why)));
-    }
-
-    /** Without a running database nothing is known of a city's data. That it doesn't stand by is told already. */
-    private static boolean showsLog(Beacon beacon) {
-        return beacon.role() != Beacon.Role.UNKNOWN;
     }
 }

@@ -169,16 +169,14 @@ final class Sealing {
 
     /** Whether these cities have each write that was acknowledged, once all of them have sealed themselves off. */
     static boolean couldBeCertain(Estate estate, EpochRecord last, Set<City> living) {
+        Map<City, Seal> seals = living.stream().collect(Collectors.toMap(city -> city, city -> expected(last, city)));
+        return last.receipts().waits() && last.receipts().coveredBy(seals, others(estate, last));
+    }
+
+    /** The seal of another city than the holder's, if all its members work. */
+    static Seal expected(EpochRecord last, City city) {
         Receipts receipts = last.receipts();
-        Map<City, Seal> seals = living.stream()
-                .collect(Collectors.toMap(
-                        city -> city,
-                        city -> new Seal(
-                                last.epoch(),
-                                receipts.suspicions(),
-                                receipts.members().getOrDefault(city, Set.of()),
-                                false)));
-        return receipts.waits() && receipts.coveredBy(seals, others(estate, last));
+        return new Seal(last.epoch(), receipts.suspicions(), receipts.members().getOrDefault(city, Set.of()), false);
     }
 
     static List<City> others(Estate estate, EpochRecord last) {

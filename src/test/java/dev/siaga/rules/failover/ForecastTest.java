@@ -92,7 +92,11 @@ class ForecastTest {
     }
 
     private static Forecast ifLost(City lost, Given given) {
-        return Forecast.of(given.snapshot()).stream()
+        return ifLost(lost, given.snapshot());
+    }
+
+    private static Forecast ifLost(City lost, Snapshot s) {
+        return Forecast.of(s).stream()
                 .filter(forecast -> forecast.lost().equals(lost))
                 .findFirst()
                 .orElseThrow();
@@ -114,5 +118,21 @@ class ForecastTest {
 
         assertEquals(Optional.empty(), loss.successor());
         assertEquals(Reason.RECOVERY_POINT_EXCEEDED, loss.reason());
+    }
+
+    @Test
+    void a_city_whose_database_is_not_seen_cant_say_that_it_lacks_the_last_commits() {
+        Given given = Given.in(BANDUNG)
+                .record(SynchronousGiven.record(SynchronousGiven.PROVED))
+                .beacon(beacon(SURABAYA, Beacon.Role.UNKNOWN, 0));
+
+        Forecast held = ifLost(JAKARTA, SynchronousGiven.snapshot(given, Streams.UNKNOWN, Estate.Commits.WAIT));
+        assertEquals(Optional.empty(), held.successor());
+        assertTrue(held.message().contains("member-0 in jakarta, or surabaya-0 in surabaya, or"), held.message());
+
+        Forecast late = ifLost(
+                JAKARTA, SynchronousGiven.snapshot(given.promotingOnBreach(), Streams.UNKNOWN, Estate.Commits.WAIT));
+        assertEquals(Optional.of(BANDUNG), late.successor());
+        assertEquals(Duration.ofSeconds(8 + 90), late.within());
     }
 }
