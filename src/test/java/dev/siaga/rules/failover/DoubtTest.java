@@ -35,7 +35,17 @@ class DoubtTest {
     }
 
     @Test
-    void then_the_policy_decides_as_if_that_city_were_gone() {
+    void and_no_less_than_a_slow_patroni_needs() {
+        EpochRecord last = record(SUSPECTED);
+        EpochRecord slow = last.renewed(
+                last.timeline(), last.position(), last.floor(), Duration.ofSeconds(100), last.lease(), last.lineage());
+
+        assertEquals(
+                last.lease().plusSeconds(100), Doubt.patience(Given.in(BANDUNG).snapshot(), slow));
+    }
+
+    @Test
+    void after_that_the_policy_decides_as_if_that_city_were_gone() {
         assertEquals(
                 wanting("member-0 in jakarta, or surabaya-0 in surabaya"),
                 decision(vacant(SUSPECTED, HALF_THE_RTO), DEAF));
