@@ -265,8 +265,7 @@ abstract class FaultScenario {
         running.until("one primary", PATIENCE, () -> running.estate().primary().isPresent());
         var primary = running.estate().primary().orElseThrow().city();
         assertNotEquals(old, primary);
-        var handover = running.judges().probe().handovers().getLast();
-        assertEquals(primary.name(), handover.after().city());
+        var handover = running.awaitHandover(primary, PATIENCE);
         System.out.printf(
                 "RESULT name=%s first_write_s=%.1f no_writer_ms=%d dual_writer_ms=%d primary=%s%n",
                 scenario,

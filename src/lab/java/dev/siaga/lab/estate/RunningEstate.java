@@ -9,6 +9,7 @@ import dev.siaga.lab.Part;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.client.Journal;
+import dev.siaga.lab.client.WriteProbe;
 import dev.siaga.lab.maker.Maker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -212,6 +213,17 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
                     "recovery as seen from " + writer + " took " + recovery + ", at most " + atMost + standing());
         }
         return recovery;
+    }
+
+    /** Patroni shows a new primary before it takes the probe's first write. */
+    WriteProbe.Handover awaitHandover(City to, Duration atMost) {
+        return Patience.untilFound(
+                "the probe to write in " + to,
+                atMost,
+                () -> judges.probe().handovers().reversed().stream()
+                        .findFirst()
+                        .filter(last -> last.after().city().equals(to.name())),
+                this::standing);
     }
 
     /** Waits until the writers of cities are told commits of writes sent from now on. */
