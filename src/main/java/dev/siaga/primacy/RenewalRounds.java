@@ -129,7 +129,7 @@ final class RenewalRounds {
     private Optional<Sessions.Proof> session(Timing timing, List<EstateRuntime> members) {
         String session = "the session at the quorum";
         try {
-            Optional<Sessions.Proof> proof = sessions.renew(timing.lease(), timing.margin());
+            Optional<Sessions.Proof> proof = PermitRequest.session(sessions, timing, members);
             members.forEach(estate -> refusals.taken(estate.key().whose(), session));
             return proof;
         } catch (RuntimeException e) {

@@ -223,8 +223,7 @@ public final class Replica {
 
     /** As the keeper's loop does: the session, and only with a fresh proof of it beacon and permit. */
     public void renew(UnaryOperator<Sessions.Proof> believed) {
-        Duration lease = runtime.estate().timing().lease();
-        sessions.renew(lease, runtime.estate().timing().margin())
+        PermitRequest.session(sessions, runtime.estate().timing(), List.of(runtime))
                 .map(believed)
                 .filter(_ -> !renewing)
                 .ifPresent(this::renewBy);

@@ -57,6 +57,21 @@ class LastingFaultTest {
         });
     }
 
+    /** The request for the session runs out of time first, and those for the permit are answered at once. */
+    @ParameterizedTest
+    @CsvSource({"ALONE, 3", "WAIT, 2"})
+    void the_primarys_api_server_answers_only_now_and_then(Estate.Commits commits, long epochs) {
+        writesAgain(3, commits, (estate, primary) -> {
+            for (int round = 0; round < 30; round++) {
+                primary.city.kube.freeze();
+                estate.world.run(estate.world.now() + 5500 * World.MS);
+                primary.city.kube.thaw();
+                estate.world.run(estate.world.now() + 500 * World.MS);
+            }
+            assertEquals(epochs, estate.witness.holder().orElseThrow().epoch(), estate.scenario::toString);
+        });
+    }
+
     /** In a pause no other city takes over, so nobody may wait for that. */
     @ParameterizedTest
     @CsvSource({
