@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A request for the permit that tells the estate when it failed, or took more than half a round of renewals. */
+/** The requests that a permit needs. They tell the estate when its API server was late. */
 final class PermitRequest {
     private PermitRequest() {}
 
+    /** Late is what failed, or took more than half a round of renewals. */
     static <T> T timed(EstateRuntime estate, Supplier<T> request) {
         long due = estate.clock().nanoTime()
                 + estate.estate().timing().renewEvery().dividedBy(2).toNanos();

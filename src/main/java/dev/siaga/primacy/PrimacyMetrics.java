@@ -160,7 +160,7 @@ class PrimacyMetrics {
             return Stream.empty();
         }
         return q.beacons().values().stream()
-                .filter(b -> b.role() != Beacon.Role.UNKNOWN)
+                .filter(Beacon::showsLog)
                 .map(b -> row(r, b.city(), q.epoch().get().position().aheadOf(b.position())));
     }
 

@@ -122,7 +122,7 @@ public record Beacon(
     }
 
     /** Without a running database nothing is known of a city's data. */
-    boolean showsLog() {
+    public boolean showsLog() {
         return role != Role.UNKNOWN;
     }
 

@@ -16,8 +16,7 @@ final class Doubt {
     private Doubt() {}
 
     /** Empty where the failover goes on like any other. */
-    static Optional<FailoverDecision> decide(Snapshot s, Reachable q, Answers told) {
-        List<City> awaited = unanswered(s, q, told);
+    static Optional<FailoverDecision> decide(Snapshot s, Reachable q, Answers told, List<City> awaited) {
         return awaited.isEmpty() || overdue(s, q, told.last())
                 ? unlessPermitted(s, told)
                 : Optional.of(new Hold(

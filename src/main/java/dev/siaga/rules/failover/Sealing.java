@@ -155,8 +155,8 @@ final class Sealing {
 
     private static Optional<FailoverDecision> elect(Snapshot s, Reachable q, Answers told, boolean stopped) {
         EpochRecord last = told.last();
-        boolean all = Doubt.unanswered(s, q, told).isEmpty();
-        if (told.certain() && (all || !Abstention.letsOthersSpeak(s, q, last))) {
+        List<City> awaited = Doubt.unanswered(s, q, told);
+        if (told.certain() && (awaited.isEmpty() || !Abstention.letsOthersSpeak(s, q, last))) {
             return choose(s, last, told, stopped);
         }
         if (!stopped) {
@@ -164,7 +164,7 @@ final class Sealing {
                     ? Optional.empty()
                     : Optional.of(hold(last, "waiting for other cities to say the same"));
         }
-        return Doubt.decide(s, q, told);
+        return Doubt.decide(s, q, told, awaited);
     }
 
     /** Whether these cities have each write that was acknowledged, once all of them have sealed themselves off. */
