@@ -1,5 +1,6 @@
 package dev.siaga.lab.client;
 
+import dev.siaga.lab.City;
 import dev.siaga.lab.Spread;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -39,6 +40,15 @@ public record Journal(List<Attempt> attempts) {
                 .findFirst()
                 .flatMap(this::firstSentAfter)
                 .map(first -> micros(first.done() - since));
+    }
+
+    /** From an instant to the first commit that a member of one city told; empty while there is none. */
+    public Optional<Duration> firstCommitIn(City primary, Instant since) {
+        return accepted().stream()
+                .filter(attempt -> !attempt.doneBefore(since))
+                .filter(attempt -> City.at(attempt.by()).equals(Optional.of(primary)))
+                .findFirst()
+                .map(first -> micros(first.done() - MachineClock.micros(since)));
     }
 
     /** Whether a write sent after an instant was acknowledged. */

@@ -3,7 +3,6 @@ package dev.siaga.lab.estate;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
@@ -261,19 +260,20 @@ abstract class FaultScenario {
 
     /** The same, as the writer of one city felt it. */
     City takenOver(String scenario, City witness) {
-        var recovery = running.awaitRecovery(fault, witness, PATIENCE);
-        running.until("one primary", PATIENCE, () -> running.estate().primary().isPresent());
-        var primary = running.estate().primary().orElseThrow().city();
-        assertNotEquals(old, primary);
-        var handover = running.awaitHandover(primary, PATIENCE);
-        System.out.printf(
-                "RESULT name=%s first_write_s=%.1f no_writer_ms=%d dual_writer_ms=%d primary=%s%n",
-                scenario,
-                recovery.toMillis() / 1000.0,
-                handover.gapMillis(),
-                running.judges().probe().dualWriterMillis(),
-                primary);
-        return primary;
+        return replacement(scenario, witness).primary();
+    }
+
+    /** The same, with all that was seen of it. */
+    Replacement replacement(String scenario, City witness) {
+        var seen = Replacement.await(running, old, fault, witness, PATIENCE);
+        running.judges()
+                .tell("%s first_write_s=%.1f no_writer_ms=%d primary=%s"
+                        .formatted(
+                                scenario,
+                                seen.firstWrite().toMillis() / 1000.0,
+                                seen.handover().gapMillis(),
+                                seen.primary()));
+        return seen;
     }
 
     /** Prints the outage. */

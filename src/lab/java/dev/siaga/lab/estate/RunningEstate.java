@@ -9,7 +9,6 @@ import dev.siaga.lab.Part;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.client.Journal;
-import dev.siaga.lab.client.WriteProbe;
 import dev.siaga.lab.maker.Maker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -120,11 +119,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
 
     /** Where a city's Service is, once it is there. */
     private String found(String service, City city, Function<City, Optional<String>> address) {
-        return Patience.untilFound(
-                "the Service " + service + " in " + city,
-                Duration.ofSeconds(30),
-                () -> address.apply(city),
-                this::standing);
+        return untilFound("the Service " + service + " in " + city, Duration.ofSeconds(30), () -> address.apply(city));
     }
 
     /** Fails when the estate doesn't heal by itself, or when two cities ever accepted writes: that is judged in either case. */
@@ -161,11 +156,10 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     /** Undoes every fault and waits until the estate is whole again, with no help to Siaga. Returns the city that is primary. */
     public City settle() {
         undoFaults();
-        return Patience.untilFound(
+        return untilFound(
                 "one primary that every city agrees on, everything else streaming",
                 TO_SETTLE.multipliedBy(lab.everyCity().size()),
-                this::settled,
-                this::standing);
+                this::settled);
     }
 
     /** Every road is open, every city has power and its operators are back. */
@@ -215,17 +209,6 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
         return recovery;
     }
 
-    /** Patroni shows a new primary before it takes the probe's first write. */
-    WriteProbe.Handover awaitHandover(City to, Duration atMost) {
-        return Patience.untilFound(
-                "the probe to write in " + to,
-                atMost,
-                () -> judges.probe().handovers().reversed().stream()
-                        .findFirst()
-                        .filter(last -> last.after().city().equals(to.name())),
-                this::standing);
-    }
-
     /** Waits until the writers of cities are told commits of writes sent from now on. */
     public void awaitWrites(List<City> writers, Duration atMost) {
         var now = Instant.now();
@@ -241,6 +224,11 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     /** Waits for a condition; what the machine kept waiting isn't counted. When it doesn't come, the failure says how things stood. */
     public void until(String what, Duration atMost, Callable<Boolean> condition) {
         Patience.until(what, atMost, condition, this::standing);
+    }
+
+    /** The same for something that is looked for. */
+    <T> T untilFound(String what, Duration atMost, Callable<Optional<T>> search) {
+        return Patience.untilFound(what, atMost, search, this::standing);
     }
 
     /** Every member of every city has all rows that were written before. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.lab.City;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,6 +46,20 @@ class JournalTest {
     @Test
     void a_fault_that_was_not_felt_has_no_recovery() {
         assertEquals(Optional.empty(), new Journal(List.of(row(1, 10, 15, ACCEPTED))).recoveryAfter(Instant.EPOCH));
+    }
+
+    @Test
+    void a_commit_of_the_old_primary_between_two_stops_is_none_of_the_new_one() {
+        var stumbling = new Journal(List.of(
+                row(1, 0, 5, ACCEPTED).answeredBy(City.BANDUNG.hostIp()),
+                row(2, 20, 21, REFUSED),
+                row(3, 900, 910, ACCEPTED).answeredBy(City.JAKARTA.hostIp()),
+                row(4, 1_000, 3_000, UNKNOWN).answeredBy(City.BANDUNG.hostIp()),
+                row(5, 17_000, 17_200, ACCEPTED).answeredBy(City.BANDUNG.hostIp())));
+        var fault = Instant.ofEpochMilli(10);
+
+        assertEquals(Optional.of(Duration.ofMillis(17_190)), stumbling.firstCommitIn(City.BANDUNG, fault));
+        assertEquals(Optional.empty(), stumbling.firstCommitIn(City.SURABAYA, fault));
     }
 
     @Test

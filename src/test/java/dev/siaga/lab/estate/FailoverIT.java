@@ -82,11 +82,10 @@ class FailoverIT extends FaultScenario {
      * the new primary.
      */
     private City replaced(String scenario) {
-        var primary = takenOver(scenario);
-        running().awaitRecovery(begun(), others().getLast(), RTO);
-        var handover = running().judges().probe().handovers().getLast();
-        assertEquals(old().name(), handover.before().city());
-        assertTrue(handover.gapMillis() > 0, "the old primary accepted writes until the new one did");
-        return primary;
+        var seen = replacement(scenario, others().getLast());
+        assertTrue(seen.firstWrite().compareTo(RTO) <= 0, () -> "the first write came after " + seen.firstWrite());
+        assertEquals(old().name(), seen.handover().before().city());
+        assertTrue(seen.handover().gapMillis() > 0, "the old primary accepted writes until the new one did");
+        return seen.primary();
     }
 }

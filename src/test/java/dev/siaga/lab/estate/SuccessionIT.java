@@ -40,13 +40,7 @@ class SuccessionIT extends FaultScenario {
         var primary = takenOver("dry-run-then-paused");
         System.out.printf(
                 "RESULT name=released first_write_s=%.1f%n",
-                running()
-                                .judges()
-                                .journal(others().getLast())
-                                .recoveryAfter(released)
-                                .orElse(Duration.ZERO)
-                                .toMillis()
-                        / 1000.0);
+                running().awaitRecovery(released, others().getLast(), PATIENCE).toMillis() / 1000.0);
 
         lab().healAll();
         patchPolicy("{\"dryRun\": false, \"paused\": false}");
