@@ -250,7 +250,9 @@ public final class EstateRuntime {
         HighestEpoch.Known known = highest.known();
         Beacon beacon = CityReport.of(
                         self, estate().timing(), permit.provable(), evidence(), now, known.epoch(), unsound())
-                .standing(affairs.standing().balked(lastReign.balked(this, now)))
+                .standing(affairs.standing()
+                        .balked(lastReign.balked(this, now))
+                        .unsteady(CityReport.unsteady(evidence(), local().slot())))
                 .highestHolder(known.holder());
         return beacon.receiving(
                 evidence().leader(ledBefore()),

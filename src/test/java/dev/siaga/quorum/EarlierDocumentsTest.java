@@ -4,6 +4,7 @@ import static dev.siaga.estate.GivenEstate.BANDUNG;
 import static dev.siaga.estate.GivenEstate.JAKARTA;
 import static dev.siaga.estate.GivenEstate.reading;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -59,6 +60,7 @@ class EarlierDocumentsTest {
         assertEquals(Optional.of("pause is on"), beacon.unsound());
         assertEquals(Beacon.Services.WORKING, beacon.standing().services());
         assertTrue(beacon.standing().balked());
+        assertFalse(beacon.standing().unsteady(), "a city that doesn't say so can be moved to");
         assertEquals(Map.of("api", Serving.MAIN), read.traffic().get(JAKARTA).services());
         assertEquals(
                 "5000 of 4500",

@@ -35,13 +35,32 @@ class WritesStopTest {
 
     @Test
     void in_a_planned_move_for_a_moment() {
+        var stopped = median(WritesStopTest::askToMove);
+
+        assertTrue(stopped < A_PLANNED_MOVE, () -> stopped + " s");
+    }
+
+    /** For some seconds it is still within the recovery point, but would never get the last of the log. */
+    @Test
+    void no_longer_if_the_successor_has_just_lost_its_stream() {
         var stopped = median((estate, old) -> {
-            var to = estate.names.get((old.index + 1) % estate.names.size());
-            Estate policy = estate.scenario.policy(Optional.of(new Estate.Switchover(to, "move")), false, false);
-            estate.cities.forEach(city -> estate.policyIn(city, policy));
+            estate.starved[next(estate, old)] = true;
+            estate.world.run(estate.world.now() + 5 * World.S);
+            askToMove(estate, old);
+            estate.world.after(20 * World.S, () -> estate.starved[next(estate, old)] = false);
         });
 
         assertTrue(stopped < A_PLANNED_MOVE, () -> stopped + " s");
+    }
+
+    private static void askToMove(SimEstate estate, SimCity old) {
+        var move = new Estate.Switchover(estate.names.get(next(estate, old)), "move");
+        Estate policy = estate.scenario.policy(Optional.of(move), false, false);
+        estate.cities.forEach(city -> estate.policyIn(city, policy));
+    }
+
+    private static int next(SimEstate estate, SimCity old) {
+        return (old.index + 1) % estate.names.size();
     }
 
     private static double median(BiConsumer<SimEstate, SimCity> move) {

@@ -85,9 +85,10 @@ public record Beacon(
     /**
      * How a city stands beside its database. {@code crowded} says which members share a place, if any do; {@code degraded} what else makes the
      * estate weaker while its writes are safe. {@code balked}: it won the last epoch, and none of its members became primary in it, or its
-     * API server was too slow to keep the permit.
+     * API server was too slow to keep the permit. {@code unsteady}: it stands by, and doesn't stream or is about to break its stream.
      */
-    public record Standing(Optional<String> crowded, Services services, List<String> degraded, boolean balked) {
+    public record Standing(
+            Optional<String> crowded, Services services, List<String> degraded, boolean balked, boolean unsteady) {
         /** Nothing is known to be wrong. */
         public static final Standing SOUND = new Standing(Optional.empty(), List.of());
 
@@ -97,9 +98,9 @@ public record Beacon(
             degraded = List.copyOf(degraded.size() > MOST ? degraded.subList(0, MOST) : degraded);
         }
 
-        /** Of a city that has not failed to become primary. */
+        /** Of a city that has not failed to become primary, nor to stream. */
         public Standing(Optional<String> crowded, Services services, List<String> degraded) {
-            this(crowded, services, degraded, false);
+            this(crowded, services, degraded, false, false);
         }
 
         /** Of a city whose services nobody knows. */
@@ -109,7 +110,12 @@ public record Beacon(
 
         /** The same, of a city that has balked or not. */
         public Standing balked(boolean has) {
-            return new Standing(crowded, services, degraded, has);
+            return new Standing(crowded, services, degraded, has, unsteady);
+        }
+
+        /** The same, of a city whose stream is unsteady or not. */
+        public Standing unsteady(boolean is) {
+            return new Standing(crowded, services, degraded, balked, is);
         }
 
         public boolean servicesDown() {

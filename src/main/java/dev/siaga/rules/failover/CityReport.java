@@ -47,6 +47,15 @@ public final class CityReport {
         return member instanceof Member.Gone && evidence.members().stream().anyMatch(next -> next.succeeds(member));
     }
 
+    /**
+     * Whether a standby city would miss what a primary sends as it stops. A city that has just turned breaks its stream
+     * twice more: when it gets a leader, and when that one gets the slot.
+     */
+    public static boolean unsteady(Evidence evidence, Optional<String> slot) {
+        return evidence.standsBy()
+                && (!evidence.streaming().orElse(false) || slot.isPresent() && !StandbySlot.used(evidence));
+    }
+
     /** The seal of a city's beacon: a new one, or else the one that still stands. None where the city abstains. */
     public static Optional<Seal> says(Snapshot s, Beacon told, Optional<Seal> stands) {
         return seal(s, told).or(() -> stands).filter(_ -> Abstention.why(s).isEmpty());

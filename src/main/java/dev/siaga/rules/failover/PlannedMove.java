@@ -119,6 +119,10 @@ final class PlannedMove {
             return Optional.of("one Node's failure would end all of %s's database: %s"
                     .formatted(to, target.standing().crowded().get()));
         }
+        // Nobody can fetch the last of the log from a primary that has stopped.
+        if (target.standing().unsteady()) {
+            return Optional.of(to + " doesn't stream steadily from this city yet");
+        }
         return CandidateRanking.beyondRecoveryPoint(s.estate(), record, target).map(behind -> to + " " + behind);
     }
 

@@ -21,12 +21,11 @@ final class StandbySlot {
 
     /** What is changed about it in a city that follows; empty when it is as it should be. */
     static Optional<FailoverDecision> change(Snapshot s, Quorum.Holder h) {
-        Optional<Evidence.Following> following = s.evidence().settings().flatMap(Evidence.Settings::standbyOf);
-        Optional<Estate.Upstream> upstream = following.flatMap(Evidence.Following::upstream);
+        Optional<Estate.Upstream> upstream = following(s.evidence()).flatMap(Evidence.Following::upstream);
         if (s.slot().isEmpty() || upstream.isEmpty()) {
             return Optional.empty();
         }
-        boolean used = following.get().slot().isPresent();
+        boolean used = used(s.evidence());
         if (used && withheld(s.evidence())) {
             return Optional.of(
                     follow(
@@ -39,6 +38,15 @@ final class StandbySlot {
             return Optional.of(follow(h, upstream.get(), s.slot(), "streaming with this city's slot again"));
         }
         return Optional.empty();
+    }
+
+    /** Whether Patroni's configuration names a slot. */
+    static boolean used(Evidence evidence) {
+        return following(evidence).flatMap(Evidence.Following::slot).isPresent();
+    }
+
+    private static Optional<Evidence.Following> following(Evidence evidence) {
+        return evidence.settings().flatMap(Evidence.Settings::standbyOf);
     }
 
     private static boolean leads(Evidence evidence) {

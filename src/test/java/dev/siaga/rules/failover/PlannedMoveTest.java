@@ -4,6 +4,7 @@ import static dev.siaga.rules.failover.Given.BANDUNG;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.NOW;
 import static dev.siaga.rules.failover.Given.in;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,24 @@ import org.junit.jupiter.api.Test;
 /** Jakarta hands primacy to Bandung, and its API server lets nobody undo what makes it a standby. */
 class PlannedMoveTest {
     private static final Duration AGO = Duration.ofSeconds(2);
+    private static final Beacon UNSTEADY =
+            Given.beacon(BANDUNG, Beacon.Role.STANDBY, 1000).standing(Beacon.Standing.SOUND.unsteady(true));
+
+    @Test
+    void it_waits_until_the_successor_streams_steadily() {
+        Given asked = in(JAKARTA).requested(BANDUNG, "move-1");
+        assertInstanceOf(FailoverDecision.Demote.class, asked.decision());
+
+        assertEquals(Reason.SWITCHOVER_WAITS, asked.beacon(UNSTEADY).decision().reason());
+    }
+
+    @Test
+    void so_does_an_automatic_failback() {
+        Given due = in(JAKARTA).failingBackTo(BANDUNG).heldFor(Duration.ofHours(1));
+        assertInstanceOf(FailoverDecision.Demote.class, due.decision());
+
+        assertInstanceOf(FailoverDecision.Serve.class, due.beacon(UNSTEADY).decision());
+    }
 
     @Test
     void the_permit_says_standby_as_soon_as_every_member_is_in_recovery() {

@@ -4,7 +4,9 @@ import static dev.siaga.rules.failover.Given.BANDUNG;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.SURABAYA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.FailoverDecision.Follow;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
@@ -78,6 +80,18 @@ class StandbySlotTest {
         var turns = turning(running("a", Member.Role.STANDBY_LEADER, true), STARTING);
 
         assertEquals(Optional.of(SLOT), turns.slot());
+    }
+
+    /** Patroni starts the stream anew for a leader, and again for its slot. */
+    @Test
+    void a_city_streams_steadily_only_once_its_leader_has_the_slot() {
+        var slot = Optional.of(SLOT);
+        var leads = running("a", Member.Role.STANDBY_LEADER, true);
+
+        assertTrue(CityReport.unsteady(evidence(slot, running("a", Member.Role.REPLICA, true)), slot));
+        assertTrue(CityReport.unsteady(evidence(Optional.empty(), leads), slot));
+        assertFalse(CityReport.unsteady(evidence(slot, leads), slot));
+        assertFalse(CityReport.unsteady(evidence(Optional.empty(), leads), Optional.empty()));
     }
 
     private static Follow turning(Member... members) {
