@@ -58,6 +58,11 @@ record Move(String policy, String to, String id) {
             if (to.equals(status.holder())) {
                 return status;
             }
+            if (id.equals(status.switchoverId()) && status.holder() != null) {
+                throw new Problem(
+                        "the move to %s was given up, and %s is primary: see why with kubectl describe failoverpolicy %s -n %s, then ask again"
+                                .formatted(to, status.holder(), policy, cluster.namespace()));
+            }
             String now = Optional.ofNullable(status.lastDecision())
                     .map(FailoverPolicyStatus.Decision::message)
                     .orElse("");

@@ -11,6 +11,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.cli.ClocksIT",
             "dev.siaga.cli.CliIT",
             "dev.siaga.cli.FenceIT",
+            "dev.siaga.cli.SwitchoverCommandIT",
             "dev.siaga.cli.LauncherIT",
             "dev.siaga.install.PluginIT"
         })

@@ -1,9 +1,7 @@
 package dev.siaga.cli;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.Incident;
@@ -18,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,21 +136,6 @@ class CliIT {
         Ran nobody = city.run("explain", "--if-lost", "bandung");
         assertEquals(1, nobody.code());
         assertTrue(nobody.out().contains("1 of 3 cities"), nobody.out());
-    }
-
-    @Test
-    void a_switchover_is_asked_for_where_the_primary_is_and_awaited() {
-        var asked = CompletableFuture.supplyAsync(
-                () -> city.run("switchover", "--to", "bandung", "--context", "bandung,jakarta"));
-        await().atMost(SOON).until(() -> city.policy("jakarta").getSpec().switchover() != null);
-        assertEquals("bandung", city.policy("jakarta").getSpec().switchover().to());
-        assertNull(city.policy("bandung").getSpec().switchover());
-        city.status("jakarta", "bandung", "Standby", "Normal");
-
-        Ran done = asked.join();
-        assertEquals(0, done.code(), done.err());
-        assertTrue(done.out().contains("bandung is primary under epoch 3"), done.out());
-        assertRefused("the primary is bandung: name that city's context", "switchover", "--to", "surabaya");
     }
 
     @Test
