@@ -10,45 +10,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Commands as users run them, against a real API server with Siaga's kinds, rules and fence; what the operators would write is written here. */
-class CliIT {
-    private static final Duration SOON = Duration.ofSeconds(90);
-
-    @TempDir
-    private static Path folder;
-
-    private static CliCity city;
-
-    @BeforeAll
-    static void start() throws IOException {
-        city = CliCity.start(folder);
-        city.estate("jakarta");
-        city.estate("bandung");
-    }
-
-    @AfterAll
-    static void stop() {
-        city.close();
-    }
-
-    @BeforeEach
-    void allIsWell() {
-        city.status("jakarta", "jakarta", "Primary", "Normal");
-        city.status("bandung", "jakarta", "Standby", "Normal");
-    }
-
+class CliIT extends TwoCities {
     @Test
     void status_says_who_is_primary_and_whether_all_is_well() {
         Ran well = city.run("status");
@@ -100,7 +68,7 @@ class CliIT {
         }
     }
 
-    private static void commits(String namespace, String replication) {
+    private void commits(String namespace, String replication) {
         city.client()
                 .resource(city.policy(namespace))
                 .patch(
@@ -271,11 +239,5 @@ class CliIT {
         city.status("bandung", "jakarta", "Standby", "Siaga 2");
         assertRefused("not Normal as bandung sees it", "drill", "--to", "bandung", "--context", "jakarta,bandung");
         assertRefused("no time of the day", "drill", "--to", "bandung", "--window", "tonight");
-    }
-
-    private static void assertRefused(String why, String... arguments) {
-        Ran ran = city.run(arguments);
-        assertEquals(1, ran.code(), ran.out());
-        assertTrue(ran.err().startsWith("error: ") && ran.err().contains(why), ran.err());
     }
 }
