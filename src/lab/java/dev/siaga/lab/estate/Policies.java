@@ -8,6 +8,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.quorum.QuorumDocuments;
+import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Receipts;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -103,7 +104,7 @@ public final class Policies {
     boolean commitsWait(boolean wanted) {
         return lab.powered().stream()
                 .findFirst()
-                .map(city -> receipts(city.name()))
+                .map(city -> record(city).map(EpochRecord::receipts).orElse(Receipts.NONE))
                 .filter(now -> now.waits() == wanted)
                 .filter(now -> now.members().values().stream()
                                 .filter(members -> !members.isEmpty())
@@ -112,15 +113,15 @@ public final class Policies {
                 .isPresent();
     }
 
-    private Receipts receipts(String asked) {
-        var text = lab.quorum().etcdctl(asked, "get", "--print-value-only", "/siaga/orders/orders/epoch");
+    /** The last epoch, as a city's member of the quorum has it. */
+    Optional<EpochRecord> record(City asked) {
+        var text = lab.quorum().etcdctl(asked.name(), "get", "--print-value-only", "/siaga/orders/orders/epoch");
         try {
             return text.isEmpty()
-                    ? Receipts.NONE
-                    : new ObjectMapper()
+                    ? Optional.empty()
+                    : Optional.of(new ObjectMapper()
                             .readValue(text, QuorumDocuments.EpochDocument.class)
-                            .parse()
-                            .receipts();
+                            .parse());
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

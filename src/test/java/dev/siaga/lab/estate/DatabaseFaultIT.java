@@ -24,6 +24,7 @@ import org.postgresql.PGConnection;
 @Tag("slow")
 class DatabaseFaultIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
+    private static final int MOST_DOUBLINGS = 3;
     private static final String TOO_MANY_CONNECTIONS = "53300";
     private static final String NO_MEMBER_IS_CLOSE_ENOUGH = "{\"maximum_lag_on_failover\": -1000000000000}";
 
@@ -55,6 +56,7 @@ class DatabaseFaultIT extends FaultScenario {
         // Only now, or the city would give up while PostgreSQL restarts.
         running().until("the city to serve again", PATIENCE, () -> decides(old(), "Serving"));
         giveUpSoon();
+        var allowed = RTO.plus(inheritedWait());
 
         try (var reader = Superuser.replicating(running().estate().primary().orElseThrow())) {
             neverRead(reader);
@@ -65,11 +67,18 @@ class DatabaseFaultIT extends FaultScenario {
             running().until("the city to give up", PATIENCE, () -> announces(old(), "DatabaseDown"));
             running().awaitWrites(City.ALL, PATIENCE);
             tell("demotion-held-up");
-            assertTrue(outage().compareTo(RTO) < 0, () -> "writes were impossible for " + outage());
+            assertTrue(outage().compareTo(allowed) < 0, () -> "writes were impossible for " + outage());
         }
         running().settle();
         assertEquals(List.of(), lost());
         running().policies().withdrawMove();
+    }
+
+    /** How much longer the city waits for its database, because earlier scenarios have made reigns short. */
+    private Duration inheritedWait() {
+        int doublings =
+                Math.min(running().policies().record(old()).orElseThrow().shortReigns(), MOST_DOUBLINGS);
+        return DOWN_AFTER.multipliedBy(1L << doublings).minus(DOWN_AFTER);
     }
 
     @Test
