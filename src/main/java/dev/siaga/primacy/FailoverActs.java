@@ -262,11 +262,7 @@ class FailoverActs {
         if (!primacy.permit(estate, decision.epoch())) {
             return Optional.of("the permit could not be written under epoch " + decision.epoch());
         }
-        boolean standby = estate.evidence()
-                .settings()
-                .flatMap(Evidence.Settings::standbyOf)
-                .isPresent();
-        if (standby) {
+        if (estate.evidence().standsBy()) {
             return changes.make(estate, opening(estate, ConfigPatch.promote()));
         }
         label.hasten(estate);

@@ -52,8 +52,7 @@ public final class CityReport {
      * twice more: when it gets a leader, and when that one gets the slot.
      */
     public static boolean unsteady(Evidence evidence, Optional<String> slot) {
-        return evidence.standsBy()
-                && (!evidence.streaming().orElse(false) || slot.isPresent() && !StandbySlot.used(evidence));
+        return evidence.standsBy() && (!evidence.streaming().orElse(false) || StandbySlot.isToCome(evidence, slot));
     }
 
     /** The seal of a city's beacon: a new one, or else the one that still stands. None where the city abstains. */

@@ -143,9 +143,14 @@ public sealed interface Evidence {
         return this instanceof Observed o ? o.settings() : Optional.empty();
     }
 
+    /** Whom Patroni is configured to follow; empty in a leader cluster, and where no member told. */
+    default Optional<Following> following() {
+        return settings().flatMap(Settings::standbyOf);
+    }
+
     /** Whether Patroni is configured as a standby cluster, as far as a member told. */
     default boolean standsBy() {
-        return settings().flatMap(Settings::standbyOf).isPresent();
+        return following().isPresent();
     }
 
     /** Whether Patroni is known not to be paused: in a pause its members are a human's. */
@@ -222,8 +227,7 @@ public sealed interface Evidence {
 
     /** Whether the configuration lets this city follow nobody. */
     default boolean receivesNothing() {
-        return settings()
-                .flatMap(Settings::standbyOf)
+        return following()
                 .flatMap(Following::upstream)
                 .filter(Estate.Upstream.NOWHERE::equals)
                 .isPresent();

@@ -194,8 +194,7 @@ final class Rejoin {
      * of an equal number for the new primary's. It is waited for as long as a recovery may take.
      */
     static Optional<FailoverDecision> stranded(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
-        boolean turned =
-                s.evidence().settings().flatMap(Evidence.Settings::standbyOf).isPresent();
+        boolean turned = s.evidence().standsBy();
         boolean begun = s.permit() instanceof Permit.Recloning;
         return turned
                         && !begun

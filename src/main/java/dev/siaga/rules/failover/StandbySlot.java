@@ -21,12 +21,12 @@ final class StandbySlot {
 
     /** What is changed about it in a city that follows; empty when it is as it should be. */
     static Optional<FailoverDecision> change(Snapshot s, Quorum.Holder h) {
-        Optional<Estate.Upstream> upstream = following(s.evidence()).flatMap(Evidence.Following::upstream);
+        Optional<Estate.Upstream> upstream = s.evidence().following().flatMap(Evidence.Following::upstream);
         if (s.slot().isEmpty() || upstream.isEmpty()) {
             return Optional.empty();
         }
-        boolean used = used(s.evidence());
-        if (used && withheld(s.evidence())) {
+        boolean toCome = isToCome(s.evidence(), s.slot());
+        if (!toCome && withheld(s.evidence())) {
             return Optional.of(
                     follow(
                             h,
@@ -34,19 +34,16 @@ final class StandbySlot {
                             Optional.empty(),
                             "a member that may not lead streams with this city's slot, and none that may runs: leaving the slot out until one leads"));
         }
-        if (!used && leads(s.evidence())) {
+        if (toCome && leads(s.evidence())) {
             return Optional.of(follow(h, upstream.get(), s.slot(), "streaming with this city's slot again"));
         }
         return Optional.empty();
     }
 
-    /** Whether Patroni's configuration names a slot. */
-    static boolean used(Evidence evidence) {
-        return following(evidence).flatMap(Evidence.Following::slot).isPresent();
-    }
-
-    private static Optional<Evidence.Following> following(Evidence evidence) {
-        return evidence.settings().flatMap(Evidence.Settings::standbyOf);
+    /** Whether the city has a slot at the upstream that Patroni's configuration doesn't name yet. */
+    static boolean isToCome(Evidence evidence, Optional<String> slot) {
+        return slot.isPresent()
+                && evidence.following().flatMap(Evidence.Following::slot).isEmpty();
     }
 
     private static boolean leads(Evidence evidence) {
