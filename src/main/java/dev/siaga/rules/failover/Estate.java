@@ -74,7 +74,7 @@ public record Estate(
      */
     public Duration databaseDownAfter(int shortReigns) {
         Duration usual = timing.databaseDownAfter(shortReigns);
-        Duration soon = timing.doubled(Sealing.patience(timing), shortReigns);
+        Duration soon = Timing.doubled(Sealing.patience(timing), shortReigns);
         return commits.synchronous() && soon.compareTo(usual) < 0 ? soon : usual;
     }
 

@@ -59,7 +59,8 @@ public record Timing(
         return doubled(databaseDownAfter, shortReigns);
     }
 
-    Duration doubled(Duration once, int shortReigns) {
+    /** What a wait becomes after so many short reigns in a row. */
+    public static Duration doubled(Duration once, int shortReigns) {
         return once.multipliedBy(1L << Math.min(shortReigns, MOST_DOUBLINGS));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
+import dev.siaga.rules.failover.Timing;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
@@ -24,7 +25,6 @@ import org.postgresql.PGConnection;
 @Tag("slow")
 class DatabaseFaultIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
-    private static final int MOST_DOUBLINGS = 3;
     private static final String TOO_MANY_CONNECTIONS = "53300";
     private static final String NO_MEMBER_IS_CLOSE_ENOUGH = "{\"maximum_lag_on_failover\": -1000000000000}";
 
@@ -76,9 +76,8 @@ class DatabaseFaultIT extends FaultScenario {
 
     /** How much longer the city waits for its database, because earlier scenarios have made reigns short. */
     private Duration inheritedWait() {
-        int doublings =
-                Math.min(running().policies().record(old()).orElseThrow().shortReigns(), MOST_DOUBLINGS);
-        return DOWN_AFTER.multipliedBy(1L << doublings).minus(DOWN_AFTER);
+        int shortReigns = running().policies().record(old()).orElseThrow().shortReigns();
+        return Timing.doubled(DOWN_AFTER, shortReigns).minus(DOWN_AFTER);
     }
 
     @Test
