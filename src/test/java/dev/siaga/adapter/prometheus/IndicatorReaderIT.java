@@ -75,8 +75,12 @@ class IndicatorReaderIT {
         awaitScrape();
         page.set(BAD, 100);
 
-        await().atMost(SOON).untilAsserted(() -> assertTrue(counts(ERRORS).bad() >= 100));
-        assertEquals(0.25, counts(ERRORS).errorRatio(), 0.05);
+        // Prometheus extends a series up to the time of the question. That may double one of two samples.
+        await().atMost(SOON).untilAsserted(() -> {
+            Counts seen = counts(ERRORS);
+            assertTrue(seen.bad() >= 100, seen::toString);
+            assertEquals(0.25, seen.errorRatio(), 0.05);
+        });
     }
 
     @Test
