@@ -5,7 +5,7 @@ spec:
   patroni: {scope: orders-db}
   streaming: {host: 10.10.254.10}
   services:
-    - {name: api, main: {matchLabels: {app: api}, port: 8080}, scale: {name: api, requestsPerReplica: 200}}
+    - {name: api, main: {matchLabels: {app: api}, port: 8080}}
   gateway: {address: 10.10.254.20}
 ---
 apiVersion: siaga.dev/v1alpha1

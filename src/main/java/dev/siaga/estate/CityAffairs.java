@@ -80,13 +80,13 @@ public final class CityAffairs {
         spare = more;
     }
 
-    /**
-     * How far each service can be scaled, to which city the users of each are sent, of those who are, and how many requests per second they made at most
-     * lately.
-     */
-    public void roomed(Map<String, Room> seen, Map<String, String> sent, Map<String, Double> made) {
+    /** How far each service can be scaled, and to which city the users of each are sent, of those who are. */
+    public void roomed(Map<String, Room> seen, Map<String, String> sent) {
         rooms = Map.copyOf(seen);
         sentTo = Map.copyOf(sent);
+    }
+
+    public void peaked(Map<String, Double> made) {
         loads = Map.copyOf(made);
     }
 

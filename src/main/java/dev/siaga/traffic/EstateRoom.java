@@ -43,6 +43,7 @@ final class EstateRoom {
      * @param rooms how far each service of this city can be scaled, as far as that is known
      */
     void look(EstateRuntime estate, CityCluster own, Map<String, Room> rooms, Instant now) {
+        estate.affairs().roomed(rooms, sentTo(own));
         // A city that falls silent is taken to be as it was last heard of.
         told.putAll(estate.reading().traffic());
         told.put(estate.self(), estate.affairs().traffic());
@@ -50,8 +51,7 @@ final class EstateRoom {
         for (TrafficPlan.Service service : estate.plan().services()) {
             for (City city : estate.estate().cities()) {
                 CityTraffic traffic = told.getOrDefault(city, CityTraffic.UNKNOWN);
-                boolean alone = !city.equals(estate.self())
-                        || guests(estate, service.name(), bounded(own), now).isEmpty();
+                boolean alone = !city.equals(estate.self()) || alone(estate, own, service.name(), now);
                 if (alone && traffic.serves(service.name()) && !traffic.sentTo().containsKey(service.name())) {
                     peaks.merge(
                             new Seat(city, service.name()),
@@ -65,7 +65,18 @@ final class EstateRoom {
                 .services()
                 .forEach(service ->
                         peak(estate.self(), service.name()).ifPresent(load -> loads.put(service.name(), load)));
-        estate.affairs().roomed(rooms, sentTo(own), loads);
+        estate.affairs().peaked(loads);
+    }
+
+    /**
+     * Whether this city's load counts as that of its own users. While guests are expected, it doesn't. But a first reading is taken until they are sent
+     * here: without one, no room would be made for the city's own users.
+     */
+    private boolean alone(EstateRuntime estate, CityCluster own, String service, Instant now) {
+        List<Origin> guests = guests(estate, service, bounded(own), now);
+        return peak(estate.self(), service).isPresent()
+                ? guests.isEmpty()
+                : guests.stream().noneMatch(guest -> guest.isAt(estate.self().name()));
     }
 
     private void reigns(City holder, Instant now) {

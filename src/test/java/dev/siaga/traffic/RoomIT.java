@@ -11,6 +11,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.GivenEstate;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -46,9 +47,13 @@ import org.junit.jupiter.api.Test;
 class RoomIT {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
     private static final Duration SOON = Duration.ofSeconds(90);
+    private static final String AUTOSCALER = "{\"name\":\"api\",\"requestsPerReplica\":200}";
 
     @Inject
     EtcdClient etcd;
+
+    @Inject
+    EstateRegistry estates;
 
     private final KubernetesClient admin = OperatorCity.running().admin();
     private EstateKey key;
@@ -78,6 +83,9 @@ class RoomIT {
             return pod;
         });
         apply(manifests("scaled"));
+        apply(manifests("estate"));
+        // The tests name a scale only after this. So ServicesScaled shows that Bandung's load was noted.
+        soon().until(() -> estates.find(key).orElseThrow().reading().traffic().containsKey(GivenEstate.BANDUNG));
     }
 
     @AfterEach
@@ -89,7 +97,7 @@ class RoomIT {
 
     @Test
     void an_autoscalers_floor_is_raised_before_guests_come_and_given_back_in_steps_after_they_left() {
-        apply(manifests("estate"));
+        scaleBy(AUTOSCALER);
         awaitCondition("True EnoughReplicas");
 
         bandung("NONE");
@@ -109,7 +117,7 @@ class RoomIT {
 
     @Test
     void who_resets_the_floor_is_left_to_it_for_a_minute_and_told_which_field_to_ignore() {
-        apply(manifests("estate"));
+        scaleBy(AUTOSCALER);
         awaitCondition("True EnoughReplicas");
         bandung("NONE");
         soon().untilAsserted(() -> assertEquals(7, minReplicas()));
@@ -126,29 +134,30 @@ class RoomIT {
 
     @Test
     void replicas_are_given_back_when_the_manifest_names_no_scale_any_more_or_is_gone() {
-        apply(manifests("estate")
-                .replace(
-                        "scale: {name: api, requestsPerReplica: 200}",
-                        "scale: {kind: Deployment, name: api, requestsPerReplica: 200, maxReplicas: 5}"));
+        scaleBy(workload("Deployment"));
         awaitCondition("True EnoughReplicas");
         bandung("NONE");
         soon().untilAsserted(() -> assertEquals(5, replicas()));
         awaitCondition("False TooFewReplicas");
 
-        String services =
-                "{\"spec\":{\"services\":[{\"name\":\"api\",\"main\":{\"matchLabels\":{\"app\":\"api\"},\"port\":8080}%s}]}}";
-        jakarta().patch(MERGE, services.formatted(""));
+        scaleBy("null");
         soon().untilAsserted(() -> assertEquals(2, replicas()));
 
-        jakarta()
-                .patch(
-                        MERGE,
-                        services.formatted(
-                                ",\"scale\":{\"kind\":\"StatefulSet\",\"name\":\"api\",\"requestsPerReplica\":200,\"maxReplicas\":5}"));
+        scaleBy(workload("StatefulSet"));
         soon().untilAsserted(() -> assertEquals(5, sets()));
         jakarta().delete();
         soon().untilAsserted(() -> assertEquals(2, sets()));
         soon().until(() -> note().isEmpty());
+    }
+
+    private void scaleBy(String scale) {
+        jakarta().patch(MERGE, """
+                {"spec":{"services":[{"name":"api","main":{"matchLabels":{"app":"api"},"port":8080},"scale":%s}]}}""".formatted(scale));
+    }
+
+    private static String workload(String kind) {
+        return """
+                {"kind":"%s","name":"api","requestsPerReplica":200,"maxReplicas":5}""".formatted(kind);
     }
 
     private void bandung(String serving) {

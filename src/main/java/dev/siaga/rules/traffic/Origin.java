@@ -32,10 +32,12 @@ public record Origin(
 
     /** Where they will be: where they are, or the first city that can take them. */
     public boolean comesTo(String place) {
-        if (sentTo.filter(place::equals).isPresent()) {
-            return true;
-        }
-        return !serves && next().filter(place::equals).isPresent();
+        return isAt(place) || !serves && next().filter(place::equals).isPresent();
+    }
+
+    /** Whether they are sent there already. */
+    public boolean isAt(String place) {
+        return sentTo.filter(place::equals).isPresent();
     }
 
     /** The first city that can take them. */
