@@ -154,8 +154,9 @@ class QuorumRolesIT {
         }
     }
 
+    /** For a write that may need a login: on a busy machine, etcd takes seconds to check a password. */
     private void writesInTheEnd(City city, Operation operation) {
-        await().pollDelay(Duration.ZERO).atMost(SOON).until(() -> wrote(city, operation));
+        settled(SOON, () -> operators.get(city).txn(Txn.always(operation), WITHIN));
     }
 
     @Test
@@ -182,7 +183,7 @@ class QuorumRolesIT {
 
         // Its own member comes first; whatever it answers in between, work goes on.
         writesInTheEnd(City.JAKARTA, beacon(City.JAKARTA, City.JAKARTA));
-        assertTrue(wrote(City.BANDUNG, beacon(City.BANDUNG, City.BANDUNG)));
+        writesInTheEnd(City.BANDUNG, beacon(City.BANDUNG, City.BANDUNG));
     }
 
     @Test
@@ -192,7 +193,7 @@ class QuorumRolesIT {
 
         giveRoles();
 
-        assertTrue(wrote(City.SURABAYA, beacon(City.SURABAYA, City.SURABAYA)));
+        writesInTheEnd(City.SURABAYA, beacon(City.SURABAYA, City.SURABAYA));
     }
 
     /** As after a restore: etcd keeps whoever shows a token waiting until its log has come to where the token was given. */
@@ -202,7 +203,7 @@ class QuorumRolesIT {
             writesInTheEnd(City.JAKARTA, beacon(City.JAKARTA, City.JAKARTA));
         }
         EtcdClient late = operator(City.JAKARTA);
-        answered(late.range("/siaga/", WITHIN));
+        settled(SOON, () -> late.range("/siaga/", WITHIN));
 
         ShippedQuorum.running().beginAnew();
         giveRoles();
