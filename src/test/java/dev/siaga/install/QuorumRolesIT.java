@@ -54,7 +54,9 @@ import org.junit.jupiter.api.Test;
 @TestProfile(ClientsOnly.class)
 @QuarkusTestResource(value = ShippedQuorum.class, restrictToAnnotatedClass = true)
 class QuorumRolesIT {
+    /** Also for one call that needs a login: on a busy machine, etcd takes seconds to check a password. */
     private static final Duration SOON = Duration.ofSeconds(90);
+
     private static final Duration WITHIN = Duration.ofSeconds(5);
     /** Nobody renews a session here, so it must outlast each test on the slowest machine. */
     private static final Duration SESSION = Duration.ofHours(1);
@@ -154,9 +156,8 @@ class QuorumRolesIT {
         }
     }
 
-    /** For a write that may need a login: on a busy machine, etcd takes seconds to check a password. */
     private void writesInTheEnd(City city, Operation operation) {
-        settled(SOON, () -> operators.get(city).txn(Txn.always(operation), WITHIN));
+        await().pollDelay(Duration.ZERO).atMost(SOON).until(() -> wrote(city, operation));
     }
 
     @Test
@@ -183,7 +184,7 @@ class QuorumRolesIT {
 
         // Its own member comes first; whatever it answers in between, work goes on.
         writesInTheEnd(City.JAKARTA, beacon(City.JAKARTA, City.JAKARTA));
-        writesInTheEnd(City.BANDUNG, beacon(City.BANDUNG, City.BANDUNG));
+        answered(operators.get(City.BANDUNG).txn(Txn.always(beacon(City.BANDUNG, City.BANDUNG)), SOON));
     }
 
     @Test
@@ -193,7 +194,7 @@ class QuorumRolesIT {
 
         giveRoles();
 
-        writesInTheEnd(City.SURABAYA, beacon(City.SURABAYA, City.SURABAYA));
+        answered(operators.get(City.SURABAYA).txn(Txn.always(beacon(City.SURABAYA, City.SURABAYA)), SOON));
     }
 
     /** As after a restore: etcd keeps whoever shows a token waiting until its log has come to where the token was given. */
@@ -203,7 +204,7 @@ class QuorumRolesIT {
             writesInTheEnd(City.JAKARTA, beacon(City.JAKARTA, City.JAKARTA));
         }
         EtcdClient late = operator(City.JAKARTA);
-        settled(SOON, () -> late.range("/siaga/", WITHIN));
+        answered(late.range("/siaga/", SOON));
 
         ShippedQuorum.running().beginAnew();
         giveRoles();
