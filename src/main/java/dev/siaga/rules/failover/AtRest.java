@@ -42,7 +42,7 @@ public final class AtRest {
                         && ledBy(s.evidence().members(), Member.Role.PRIMARY)
                         && !commitsStall(s, last)
                 : s.permit() instanceof Permit.Standby
-                        && follows(settings.get(), s.estate().upstreams().get(last.city()))
+                        && s.evidence().follows(s.estate().upstreams().get(last.city()))
                         && s.evidence().streaming().orElse(false)
                         && ledBy(s.evidence().members(), Member.Role.STANDBY_LEADER);
     }
@@ -65,14 +65,6 @@ public final class AtRest {
                         .minus(timing.permit())
                         .plus(timing.lease().dividedBy(2))
                         .isAfter(s.now());
-    }
-
-    private static boolean follows(Evidence.Settings settings, Estate.Upstream holder) {
-        return holder != null
-                && settings.standbyOf()
-                        .flatMap(Evidence.Following::upstream)
-                        .filter(holder::equals)
-                        .isPresent();
     }
 
     /** One leads, and all others run as its replicas. */

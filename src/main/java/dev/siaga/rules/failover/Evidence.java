@@ -227,9 +227,14 @@ public sealed interface Evidence {
 
     /** Whether the configuration lets this city follow nobody. */
     default boolean receivesNothing() {
+        return follows(Estate.Upstream.NOWHERE);
+    }
+
+    /** Whether Patroni is known to be configured to follow this upstream; false for a city that has none (null). */
+    default boolean follows(Estate.Upstream upstream) {
         return following()
                 .flatMap(Following::upstream)
-                .filter(Estate.Upstream.NOWHERE::equals)
+                .filter(known -> known.equals(upstream))
                 .isPresent();
     }
 

@@ -186,8 +186,7 @@ public final class FailoverDecider {
         if (sealing.isPresent()) {
             return sealing.get();
         }
-        Optional<Evidence.Settings> settings = s.evidence().settings();
-        if (settings.isEmpty()) {
+        if (s.evidence().settings().isEmpty()) {
             return new Hold(Reason.LOCAL_CITY_UNOBSERVED, "no Patroni member of this city answers");
         }
         Estate.Upstream upstream = s.estate().upstreams().get(h.city());
@@ -195,13 +194,7 @@ public final class FailoverDecider {
             return new Hold(
                     Reason.UPSTREAM_UNKNOWN, "there is no CityCluster " + h.city() + " to stream from: apply it");
         }
-        return settings.get()
-                        .standbyOf()
-                        .flatMap(Evidence.Following::upstream)
-                        .filter(upstream::equals)
-                        .isPresent()
-                ? standingBy(s, q, h)
-                : rejoining(s, q, h, upstream);
+        return s.evidence().follows(upstream) ? standingBy(s, q, h) : rejoining(s, q, h, upstream);
     }
 
     /**
