@@ -1,7 +1,6 @@
 package dev.siaga.install;
 
 import static dev.siaga.adapter.etcd.Answers.answered;
-import static dev.siaga.adapter.etcd.Answers.settled;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,10 +13,8 @@ import dev.siaga.adapter.etcd.Compare;
 import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.adapter.etcd.LeaseState;
 import dev.siaga.adapter.etcd.Operation;
-import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
-import dev.siaga.adapter.etcd.QuorumSettings;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
@@ -32,8 +29,6 @@ import dev.siaga.quorum.QuorumReader;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
-import io.quarkus.tls.TlsConfigurationRegistry;
-import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -42,57 +37,17 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What {@code config/quorum} installs, in real etcd: each city does its work there with its own certificate and password, and no other city's. */
 @QuarkusTest
 @TestProfile(ClientsOnly.class)
 @QuarkusTestResource(value = ShippedQuorum.class, restrictToAnnotatedClass = true)
-class QuorumRolesIT {
-    /** Also for one call that needs a login: on a busy machine, etcd takes seconds to check a password. */
-    private static final Duration SOON = Duration.ofSeconds(90);
-
-    private static final Duration WITHIN = Duration.ofSeconds(5);
-    /** Nobody renews a session here, so it must outlast each test on the slowest machine. */
-    private static final Duration SESSION = Duration.ofHours(1);
-
-    private static final EstateKey ESTATE = new EstateKey("orders", "orders");
+class QuorumRolesIT extends CitiesAtShippedQuorum {
     private static final String DENIED = "etcdserver: permission denied";
-
-    @Inject
-    QuorumSettings settings;
-
-    @Inject
-    TlsConfigurationRegistry tls;
-
-    private static boolean rolesGiven;
-
-    private final Map<City, EtcdClient> operators = new HashMap<>();
-    private final Map<City, Long> sessions = new HashMap<>();
-
-    @BeforeEach
-    void eachCityHasASession() {
-        for (City city : City.ALL) {
-            password(city, city + "-secret");
-            operators.put(city, operator(city));
-        }
-        if (!rolesGiven) {
-            giveRoles();
-            rolesGiven = true;
-        }
-        for (City city : City.ALL) {
-            sessions.put(
-                    city,
-                    settled(SOON, () -> operators.get(city).grant(SESSION, WITHIN))
-                            .lease());
-            writesInTheEnd(city, beacon(city, city));
-        }
-    }
 
     @Test
     void eachCityDoesItsWork() {
@@ -156,10 +111,6 @@ class QuorumRolesIT {
         }
     }
 
-    private void writesInTheEnd(City city, Operation operation) {
-        await().pollDelay(Duration.ZERO).atMost(SOON).until(() -> wrote(city, operation));
-    }
-
     @Test
     void noCityEndsOrKeepsAnothersSession() {
         EtcdClient bandung = operators.get(City.BANDUNG);
@@ -190,7 +141,7 @@ class QuorumRolesIT {
     @Test
     void aPasswordIsChangedWithoutAStart() {
         password(City.SURABAYA, "another-secret");
-        rolesGiven = false;
+        rolesAreStale();
 
         giveRoles();
 
@@ -289,24 +240,6 @@ class QuorumRolesIT {
         assertTrue(Files.size(snapshots.resolve(left.getLast())) > 1000);
     }
 
-    /** Twice gives the same as once. */
-    private void giveRoles() {
-        await("the quorum has a leader")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> ShippedQuorum.running()
-                                .etcd(City.JAKARTA, "siaga-quorum-root", Map.of(), "etcdctl", "endpoint", "health")
-                                .exitCode()
-                        == 0);
-        Command.Outcome given = ShippedQuorum.running()
-                .script(
-                        "roles/roles.sh",
-                        Map.of(
-                                "CITIES", "jakarta bandung surabaya",
-                                "ESTATES", ESTATE.toString(),
-                                "USERS", file("users")));
-        assertEquals(0, given.exitCode(), given.output());
-    }
-
     private static Command.Outcome asBandung(String... command) {
         return ShippedQuorum.running().etcd(City.BANDUNG, "siaga-quorum", Map.of(), command);
     }
@@ -314,37 +247,5 @@ class QuorumRolesIT {
     private static Command.Outcome withPassword(String... words) {
         return asBandung(Stream.concat(Stream.of("etcdctl", "--user=bandung:bandung-secret"), Stream.of(words))
                 .toArray(String[]::new));
-    }
-
-    private boolean wrote(City city, Operation operation) {
-        return operators.get(city).applied(Txn.always(operation), WITHIN);
-    }
-
-    private String refusal(City city, Operation operation) {
-        return reason(operators.get(city).txn(Txn.always(operation), WITHIN));
-    }
-
-    private static String reason(QuorumAnswer<?> answer) {
-        return assertInstanceOf(Unavailable.class, answer).reason();
-    }
-
-    private Operation.Put beacon(City writer, City city) {
-        return new Operation.Put(ESTATE.beaconKey(city.name()), "{}", sessions.get(writer));
-    }
-
-    private static void password(City city, String text) {
-        ShippedQuorum.running().write(Path.of("users", city.name()), text + "\n");
-    }
-
-    private static String file(String name) {
-        return ShippedQuorum.running().file(name).toString();
-    }
-
-    private EtcdClient operator(City city) {
-        return operator(city, "quorum-" + city);
-    }
-
-    private EtcdClient operator(City city, String certificate) {
-        return new EtcdClient(ShippedQuorum.running().settings(settings, city, certificate), tls);
     }
 }
