@@ -1,12 +1,16 @@
 package dev.siaga.lab;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** The quorum of a lab that runs, with every fault that may befall its members and what they store. */
 public final class LabQuorum {
+    /** Longer than TCP's longest pause. */
+    private static final Duration TO_BE_WHOLE = Duration.ofSeconds(150);
+
     private final Quorum quorum;
     private final Map<City, LabCity> cities;
     private final boolean users;
@@ -31,6 +35,24 @@ public final class LabQuorum {
     /** Whether the city's member answers a linearizable read, which takes a majority. */
     public boolean isHealthy(String city) {
         return quorum.isHealthy(City.named(city));
+    }
+
+    /**
+     * After faults were undone: returns once every member is up to date and reaches every other. Before that, the loss
+     * of one city can take the majority away.
+     */
+    public void makeWhole() {
+        Patience.until("a whole quorum", TO_BE_WHOLE, () -> {
+            var stalled = stalled();
+            stalled.forEach(QuorumLinks.Link::end);
+            return stalled.isEmpty() && cities.keySet().stream().allMatch(quorum::isHealthy);
+        });
+    }
+
+    List<QuorumLinks.Link> stalled() {
+        return cities.keySet().stream()
+                .flatMap(city -> QuorumLinks.stalled(city).stream())
+                .toList();
     }
 
     /** Loses all that it stored, in every city at once; comes back empty where there is power. */

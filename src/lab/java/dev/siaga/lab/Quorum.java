@@ -24,7 +24,7 @@ final class Quorum {
     /** Where the overlays of {@code config/} look for it. On the host's loopback Kubernetes' own etcd has this port. */
     private static final int USUAL_PORT = 2379;
 
-    private static final int PEER_PORT = 2480;
+    static final int PEER_PORT = 2480;
     /** How many bytes a member may store, as config/quorum has it. */
     static final long SPACE = 4L << 30;
 

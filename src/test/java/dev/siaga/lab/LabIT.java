@@ -93,10 +93,12 @@ class LabIT {
 
         awaitUntil("surabaya's member has no majority", () -> !lab.quorum().isHealthy("surabaya"));
         awaitUntil("jakarta's member has one", () -> lab.quorum().isHealthy("jakarta"));
+        awaitUntil("connections stall", () -> !lab.quorum().stalled().isEmpty());
 
         lab.healAll();
+        lab.quorum().makeWhole();
 
-        awaitUntil("surabaya's member is back", () -> lab.quorum().isHealthy("surabaya"));
+        assertTrue(lab.quorum().isHealthy("surabaya"), "its member is back");
     }
 
     @Test

@@ -69,7 +69,7 @@ sealed interface BenchContender {
 
         @Override
         public City settle() {
-            return running.settle();
+            return running.settleForFault();
         }
     }
 
@@ -109,6 +109,7 @@ sealed interface BenchContender {
         @Override
         public City settle() {
             running.undoFaults();
+            running.lab().quorum().makeWhole();
             estate.awaitStreaming(TO_SETTLE);
             return estate.awaitPrimary().city();
         }

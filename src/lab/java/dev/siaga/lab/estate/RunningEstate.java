@@ -162,6 +162,13 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
                 this::settled);
     }
 
+    /** The same before a new fault, which must not meet a quorum that still suffers from the last one. */
+    City settleForFault() {
+        undoFaults();
+        lab.quorum().makeWhole();
+        return settle();
+    }
+
     /** Every road is open, every city has power and its operators are back. */
     public void undoFaults() {
         lab.healAll();
