@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** The quorum of a lab that runs, with every fault that may befall its members and what they store. */
 public final class LabQuorum {
     /** Longer than TCP's longest pause. */
-    private static final Duration TO_BE_WHOLE = Duration.ofSeconds(150);
+    private static final Duration TO_FLOW_AGAIN = Duration.ofSeconds(150);
 
     private final Quorum quorum;
     private final Map<City, LabCity> cities;
@@ -42,11 +42,12 @@ public final class LabQuorum {
      * of one city can take the majority away.
      */
     public void makeWhole() {
-        Patience.until("a whole quorum", TO_BE_WHOLE, () -> {
+        Patience.until("the end of the quorum's stalled connections", TO_FLOW_AGAIN, () -> {
             var stalled = stalled();
             stalled.forEach(QuorumLinks.Link::end);
-            return stalled.isEmpty() && cities.keySet().stream().allMatch(quorum::isHealthy);
+            return stalled.isEmpty();
         });
+        quorum.awaitHealthy(List.copyOf(cities.keySet()));
     }
 
     List<QuorumLinks.Link> stalled() {

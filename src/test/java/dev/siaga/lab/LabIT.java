@@ -48,6 +48,7 @@ class LabIT {
     @AfterEach
     void heal() {
         lab.healAll();
+        lab.quorum().makeWhole();
     }
 
     @Test
@@ -93,12 +94,24 @@ class LabIT {
 
         awaitUntil("surabaya's member has no majority", () -> !lab.quorum().isHealthy("surabaya"));
         awaitUntil("jakarta's member has one", () -> lab.quorum().isHealthy("jakarta"));
-        awaitUntil("connections stall", () -> !lab.quorum().stalled().isEmpty());
 
         lab.healAll();
-        lab.quorum().makeWhole();
 
-        assertTrue(lab.quorum().isHealthy("surabaya"), "its member is back");
+        awaitUntil("surabaya's member is back", () -> lab.quorum().isHealthy("surabaya"));
+    }
+
+    @Test
+    void theQuorumsStalledConnectionsCanBeEnded() {
+        lab.cutOff("surabaya");
+        awaitUntil("connections stall", () -> !lab.quorum().stalled().isEmpty());
+        var stalled = lab.quorum().stalled();
+
+        stalled.forEach(QuorumLinks.Link::end);
+
+        // The cut lasts, so a connection that wasn't ended still stalls.
+        assertEquals(
+                List.of(),
+                lab.quorum().stalled().stream().filter(stalled::contains).toList());
     }
 
     @Test

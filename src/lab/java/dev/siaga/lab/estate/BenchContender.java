@@ -69,7 +69,7 @@ sealed interface BenchContender {
 
         @Override
         public City settle() {
-            return running.settleForFault();
+            return running.settle();
         }
     }
 
@@ -109,8 +109,8 @@ sealed interface BenchContender {
         @Override
         public City settle() {
             running.undoFaults();
-            running.lab().quorum().makeWhole();
             estate.awaitStreaming(TO_SETTLE);
+            running.lab().quorum().makeWhole();
             return estate.awaitPrimary().city();
         }
     }

@@ -102,7 +102,7 @@ abstract class FaultScenario {
 
     @BeforeEach
     void whole(TestInfo scenario) {
-        old = running.settleForFault();
+        old = running.settle();
         running.awaitWrites(City.ALL, toHeal());
         epoch = running.policies().epoch();
         handovers = running.judges().probe().handovers().size();

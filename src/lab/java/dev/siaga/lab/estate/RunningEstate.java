@@ -156,17 +156,18 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     /** Undoes every fault and waits until the estate is whole again, with no help to Siaga. Returns the city that is primary. */
     public City settle() {
         undoFaults();
-        return untilFound(
+        return awaitSettled();
+    }
+
+    /** The same when faults are undone already. */
+    City awaitSettled() {
+        var primary = untilFound(
                 "one primary that every city agrees on, everything else streaming",
                 TO_SETTLE.multipliedBy(lab.everyCity().size()),
                 this::settled);
-    }
-
-    /** The same before a new fault, which must not meet a quorum that still suffers from the last one. */
-    City settleForFault() {
-        undoFaults();
+        // Only now: Siaga must heal beside a quorum that still suffers, but the next fault must not meet one.
         lab.quorum().makeWhole();
-        return settle();
+        return primary;
     }
 
     /** Every road is open, every city has power and its operators are back. */

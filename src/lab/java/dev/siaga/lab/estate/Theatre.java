@@ -71,7 +71,7 @@ final class Theatre implements AutoCloseable {
         var running = running();
         running.undoFaults();
         running.lab().everyCity().forEach(running::endOutages);
-        var primary = running.settleForFault();
+        var primary = running.awaitSettled();
         for (City city : running.lab().everyCity()) {
             running.until(
                     "customers of " + city + " to be served by its own main",
