@@ -1,5 +1,5 @@
-# Zalando's operator as its own manifests install it. It syncs each cluster six times a minute, not every half hour, so
-# that whatever it undoes is seen.
+# Zalando's operator as its own manifests install it. It syncs each cluster up to six times a minute, not every half
+# hour, so that whatever it undoes is seen.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: ["{{manifests}}"]

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,12 +26,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Databases that Zalando's operator makes, and syncs six times a minute all the while: Siaga moves the primary, that
- * operator keeps the rest, and neither undoes what the other did.
+ * Databases that Zalando's operator makes, and syncs up to six times a minute all the while: Siaga moves the primary,
+ * that operator keeps the rest, and neither undoes what the other did.
  */
 @Tag("slow")
 class ZalandoIT extends FaultScenario {
-    private static final Duration TWO_SYNCS = Duration.ofSeconds(27);
     private static final String SYNCS = "syncing of the cluster started";
     private static final String CONFIGURES = "patching Postgres config";
     private static final Map<String, String> CLUSTER = Map.of("cluster-name", Estate.SCOPE);
@@ -65,12 +63,11 @@ class ZalandoIT extends FaultScenario {
     void what_both_operators_have_made_stays_as_it_is() {
         var configured = count(CONFIGURES);
         var objects = generations();
-        var synced = City.ALL.stream().collect(Collectors.toMap(Function.identity(), city -> count(city, SYNCS)));
 
-        awaitNothingMovesFor(TWO_SYNCS);
+        awaitSyncs(2);
 
-        City.ALL.forEach(
-                city -> assertTrue(count(city, SYNCS) >= synced.get(city) + 2, () -> "too few syncs in " + city));
+        assertNothingMoved();
+        assertEquals(old(), running().estate().awaitPrimary().city());
         assertEquals(configured, count(CONFIGURES), "their operator found Patroni's settings as it wants them");
         assertEquals(objects, generations());
         tell("zalando-stays");
@@ -139,13 +136,18 @@ class ZalandoIT extends FaultScenario {
     /** The estate is whole with this primary, and is still when every operator has synced since. */
     private void staysWith(City primary) {
         assertEquals(primary, running().settle());
-        var synced = City.ALL.stream().collect(Collectors.toMap(Function.identity(), city -> count(city, SYNCS)));
-        running()
-                .until(
-                        "a sync of every operator",
-                        PATIENCE,
-                        () -> City.ALL.stream().allMatch(city -> count(city, SYNCS) > synced.get(city)));
+        awaitSyncs(1);
         assertEquals(primary, running().settle());
+    }
+
+    /**
+     * Waits until every operator has begun and ended so many syncs: one has ended when the next begins. The clock can't
+     * tell, because an operator leaves out a sync that would come a little early.
+     */
+    private void awaitSyncs(int syncs) {
+        var before = City.ALL.stream().collect(Collectors.toMap(Function.identity(), city -> count(city, SYNCS)));
+        City.ALL.forEach(city ->
+                running().until("syncs in " + city, PATIENCE, () -> count(city, SYNCS) > before.get(city) + syncs));
     }
 
     private Map<String, String> poolers() {
