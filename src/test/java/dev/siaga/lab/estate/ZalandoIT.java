@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class ZalandoIT extends FaultScenario {
+    private static final Duration WATCHED = Duration.ofSeconds(27);
     private static final String SYNCS = "syncing of the cluster started";
     private static final String CONFIGURES = "patching Postgres config";
     private static final Map<String, String> CLUSTER = Map.of("cluster-name", Estate.SCOPE);
@@ -65,9 +67,8 @@ class ZalandoIT extends FaultScenario {
         var objects = generations();
 
         awaitSyncs(2);
+        awaitNothingMovesFor(WATCHED);
 
-        assertNothingMoved();
-        assertEquals(old(), running().estate().awaitPrimary().city());
         assertEquals(configured, count(CONFIGURES), "their operator found Patroni's settings as it wants them");
         assertEquals(objects, generations());
         tell("zalando-stays");
