@@ -26,6 +26,17 @@ class BrokenMemberTest {
     }
 
     @Test
+    void theDecisionNamesThatMemberAndWhy() {
+        assertEquals(
+                new FailoverDecision.Reinitialize(
+                        "db-2",
+                        Reason.START_FAILED,
+                        "Patroni can't start db-2 since the primary moved: having it cloned again"),
+                FailoverDecider.decide(
+                        new Altered(standby().snapshot()).with(BROKEN).snapshot()));
+    }
+
+    @Test
     void patroniHasTheRecoveryTimeForStartingIt() {
         assertEquals("Hold", action(standby(), starts(Optional.of(MOVED), RTO.minusSeconds(1), Optional.empty())));
     }

@@ -59,10 +59,12 @@ class ReceivingTest {
         var first = assertInstanceOf(
                 WriteReceipts.class, decision(serving(Receipts.NONE, Evidence.Awaited.NOBODY), counted(0)));
         assertEquals(Map.of(JAKARTA, Set.of("member-0")), first.receipts().members());
+        assertEquals(Reason.COMMITS_AWAITED, first.reason());
 
         Receipts led = first.receipts();
         var names = assertInstanceOf(AwaitReceipts.class, decision(serving(led, Evidence.Awaited.NOBODY), counted(0)));
         assertEquals(Optional.of(BOTH), names.names());
+        assertEquals(Reason.COMMITS_AWAITED, names.reason());
 
         assertEquals(
                 Reason.SERVING,

@@ -1,0 +1,84 @@
+package dev.siaga.rules.failover;
+
+import static dev.siaga.rules.failover.Given.BANDUNG;
+import static dev.siaga.rules.failover.Given.JAKARTA;
+import static dev.siaga.rules.failover.Given.SURABAYA;
+import static dev.siaga.rules.failover.Given.in;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.siaga.rules.failover.FailoverDecision.Hold;
+import dev.siaga.rules.words.City;
+import dev.siaga.simulation.Altered;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A city that lacks something to decide by changes nothing, and says what it lacks. */
+class MissingFactsTest {
+    private static final Evidence BLIND = new Evidence.Blind("the Pods can't be listed");
+
+    @Test
+    void a_standby_city_names_the_city_cluster_that_it_needs_to_follow_the_primary() {
+        var given = in(BANDUNG).evidence(Given.standbyOf(SURABAYA));
+
+        assertEquals(
+                new Hold(Reason.UPSTREAM_UNKNOWN, "there is no CityCluster jakarta to stream from: apply it"),
+                FailoverDecider.decide(knowing(Map.of(SURABAYA, Given.upstream(SURABAYA)), given.snapshot())));
+    }
+
+    @Test
+    void it_needs_none_of_a_third_city_for_that() {
+        var known =
+                knowing(Map.of(JAKARTA, Given.upstream(JAKARTA)), in(BANDUNG).snapshot());
+
+        assertEquals(Reason.FOLLOWING, FailoverDecider.decide(known).reason());
+    }
+
+    @Test
+    void the_primarys_city_says_why_it_cannot_see_its_database() {
+        assertEquals(
+                new Hold(
+                        Reason.LOCAL_CITY_UNOBSERVED,
+                        "this city's Patroni can't be observed: the Pods can't be listed"),
+                in(JAKARTA).evidence(BLIND).decision());
+    }
+
+    @Test
+    void a_standby_city_whose_members_are_silent_is_not_told_whom_to_follow() {
+        assertEquals(
+                new Hold(Reason.LOCAL_CITY_UNOBSERVED, "no Patroni member of this city answers"),
+                in(BANDUNG).evidence(Given.silentSince(Given.NOW)).decision());
+    }
+
+    @Test
+    void a_new_estate_without_a_primary_is_given_none() {
+        var given = in(JAKARTA)
+                .beacon(Given.beacon(JAKARTA, Beacon.Role.STANDBY, 1000))
+                .neverAdopted()
+                .evidence(Given.standbyOf(BANDUNG));
+
+        assertEquals(
+                new Hold(
+                        Reason.ADOPTION_AWAITS_PRIMARY,
+                        "the estate is not guarded yet: waiting until one city runs a primary"),
+                given.decision());
+    }
+
+    private static Snapshot knowing(Map<City, Estate.Upstream> upstreams, Snapshot s) {
+        Estate e = s.estate();
+        var estate = new Estate(
+                e.cities(),
+                e.preferred(),
+                e.timing(),
+                e.recoveryPointBytes(),
+                e.onRpoBreach(),
+                e.paused(),
+                e.dryRun(),
+                e.failback(),
+                e.switchover(),
+                upstreams,
+                e.onServicesDown(),
+                e.nearest(),
+                e.commits());
+        return new Altered(s).with(estate).snapshot();
+    }
+}
