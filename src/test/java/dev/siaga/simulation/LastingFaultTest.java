@@ -163,21 +163,23 @@ class LastingFaultTest {
 
     private static void writesAgain(
             int cities, Estate.Commits commits, Estate.OnRpoBreach onRpoBreach, BiConsumer<SimEstate, Member> fault) {
-        LongStream.range(1, 100)
+        List<SimEstate> estates = LongStream.range(1, 100)
                 .mapToObj(seed -> new SimEstate(seed, cities, commits, Mutant.NONE, null))
                 .filter(estate -> usual(estate.scenario) && estate.scenario.onRpoBreach() == onRpoBreach)
                 .limit(ESTATES)
-                .forEach(estate -> {
-                    World world = estate.world;
-                    History.settle(estate, 60 * World.S, "the estate was not adopted");
-                    world.run(world.now() + 15 * World.S);
+                .toList();
+        assertEquals(ESTATES, estates.size(), "usual estates among the seeds");
+        estates.forEach(estate -> {
+            World world = estate.world;
+            History.settle(estate, 60 * World.S, "the estate was not adopted");
+            world.run(world.now() + 15 * World.S);
 
-                    fault.accept(estate, estate.witness.accepting().getFirst());
-                    world.run(world.now() + 75 * World.S);
+            fault.accept(estate, estate.witness.accepting().getFirst());
+            world.run(world.now() + 75 * World.S);
 
-                    assertEquals(Optional.empty(), world.failure());
-                    assertTrue(world.now() - estate.lastWrite < World.S, () -> "no writes in " + estate.scenario);
-                });
+            assertEquals(Optional.empty(), world.failure());
+            assertTrue(world.now() - estate.lastWrite < World.S, () -> "no writes in " + estate.scenario);
+        });
     }
 
     private static boolean usual(Scenario drawn) {
