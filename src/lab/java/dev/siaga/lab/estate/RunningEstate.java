@@ -161,13 +161,18 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
 
     /** The same when faults are undone already. */
     City awaitSettled() {
-        var primary = untilFound(
+        awaitAgreedPrimary();
+        // Only now: Siaga must heal beside a quorum that still suffers, but the next fault must not meet one.
+        lab.quorum().makeWhole();
+        // That may have ended connections of the quorum, and so have cost an election.
+        return awaitAgreedPrimary();
+    }
+
+    private City awaitAgreedPrimary() {
+        return untilFound(
                 "one primary that every city agrees on, everything else streaming",
                 TO_SETTLE.multipliedBy(lab.everyCity().size()),
                 this::settled);
-        // Only now: Siaga must heal beside a quorum that still suffers, but the next fault must not meet one.
-        lab.quorum().makeWhole();
-        return primary;
     }
 
     /** Every road is open, every city has power and its operators are back. */
