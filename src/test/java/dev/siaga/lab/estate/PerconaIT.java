@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.maker.Maker;
-import java.time.Duration;
+import dev.siaga.lab.maker.MakersLog;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -16,9 +16,6 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class PerconaIT extends FaultScenario {
-    /** Their operator writes every eight seconds, for two seconds, and after each change. */
-    private static final Duration TWO_RECONCILES = Duration.ofSeconds(20);
-
     @Override
     Maker maker() {
         return Maker.named("percona");
@@ -53,7 +50,7 @@ class PerconaIT extends FaultScenario {
     /** The estate is whole with this primary, and is still when every operator has written again. */
     private void staysWith(City primary) {
         assertEquals(primary, running().settle());
-        RunningEstate.last(TWO_RECONCILES);
+        MakersLog.ofPercona(lab().logs()).awaitRounds(2, PATIENCE);
         assertEquals(primary, running().settle());
     }
 }

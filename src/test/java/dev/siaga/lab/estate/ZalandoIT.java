@@ -5,19 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.maker.Maker;
+import dev.siaga.lab.maker.MakersLog;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +29,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ZalandoIT extends FaultScenario {
     private static final Duration WATCHED = Duration.ofSeconds(27);
-    private static final String SYNCS = "syncing of the cluster started";
     private static final String CONFIGURES = "patching Postgres config";
     private static final Map<String, String> CLUSTER = Map.of("cluster-name", Estate.SCOPE);
 
@@ -63,13 +58,13 @@ class ZalandoIT extends FaultScenario {
     @Order(1)
     @Fault("zalando-stays")
     void what_both_operators_have_made_stays_as_it_is() {
-        var configured = count(CONFIGURES);
+        var configured = log().lines(CONFIGURES);
         var objects = generations();
 
-        awaitSyncs(2);
+        log().awaitRounds(2, PATIENCE);
         awaitNothingMovesFor(WATCHED);
 
-        assertEquals(configured, count(CONFIGURES), "their operator found Patroni's settings as it wants them");
+        assertEquals(configured, log().lines(CONFIGURES), "their operator found Patroni's settings as it wants them");
         assertEquals(objects, generations());
         tell("zalando-stays");
     }
@@ -137,18 +132,12 @@ class ZalandoIT extends FaultScenario {
     /** The estate is whole with this primary, and is still when every operator has synced since. */
     private void staysWith(City primary) {
         assertEquals(primary, running().settle());
-        awaitSyncs(1);
+        log().awaitRounds(1, PATIENCE);
         assertEquals(primary, running().settle());
     }
 
-    /**
-     * Waits until every operator has begun and ended so many syncs: one has ended when the next begins. The clock can't
-     * tell, because an operator leaves out a sync that would come a little early.
-     */
-    private void awaitSyncs(int syncs) {
-        var before = City.ALL.stream().collect(Collectors.toMap(Function.identity(), city -> count(city, SYNCS)));
-        City.ALL.forEach(city ->
-                running().until("syncs in " + city, PATIENCE, () -> count(city, SYNCS) > before.get(city) + syncs));
+    private MakersLog log() {
+        return MakersLog.ofZalando(lab().logs());
     }
 
     private Map<String, String> poolers() {
@@ -209,24 +198,5 @@ class ZalandoIT extends FaultScenario {
 
     private static long generation(ObjectMeta object) {
         return object.getGeneration();
-    }
-
-    private long count(String text) {
-        return City.ALL.stream().mapToLong(city -> count(city, text)).sum();
-    }
-
-    /** How many lines of what their operator said in a city hold a text. */
-    private long count(City city, String text) {
-        try (var logs = Files.newDirectoryStream(lab().logs(), city + "-postgres-operator-*.log")) {
-            long lines = 0;
-            for (Path log : logs) {
-                lines += Files.readAllLines(log).stream()
-                        .filter(line -> line.contains(text))
-                        .count();
-            }
-            return lines;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -15,7 +15,6 @@ import dev.siaga.lab.SingleCity;
 import dev.siaga.lab.estate.LabImages;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -60,10 +59,12 @@ class PerconaCityIT {
     }
 
     /** Also when their operator has written once more. */
-    private static void staysLed(SingleCity city, String role) throws IOException {
+    private static void staysLed(SingleCity city, String role) {
         Patience.until("a " + role, TO_MOVE, () -> roles(city).contains(role));
-        long written = written(city);
-        Patience.until("their operator to write again", TO_MOVE.multipliedBy(2), () -> written(city) > written);
+        var log = MakersLog.ofPercona(city.logs());
+        long written = log.rounds(City.JAKARTA);
+        Patience.until(
+                "their operator to write again", TO_MOVE.multipliedBy(2), () -> log.rounds(City.JAKARTA) > written);
         Patience.until("a " + role, TO_MOVE, () -> roles(city).contains(role));
     }
 
@@ -83,18 +84,5 @@ class PerconaCityIT {
                 .list()
                 .getItems()
                 .stream();
-    }
-
-    /** How often it has, changed or not. */
-    private static long written(SingleCity city) throws IOException {
-        try (var logs = Files.newDirectoryStream(city.logs(), "*-percona-postgresql-operator-*.log")) {
-            long lines = 0;
-            for (Path log : logs) {
-                lines += Files.readAllLines(log).stream()
-                        .filter(line -> line.startsWith("edit-config 0"))
-                        .count();
-            }
-            return lines;
-        }
     }
 }
