@@ -8,21 +8,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * What an operator that makes databases has said in the lab.
  *
- * @param round what it says once in each round of its work
+ * @param round the line that it says once in each round of its work
  */
-public record MakersLog(Path logs, String deployment, String round) {
+public record MakersLog(Path logs, String deployment, Predicate<String> round) {
     public static MakersLog ofZalando(Path logs) {
-        return new MakersLog(logs, "postgres-operator", "syncing of the cluster started");
+        return new MakersLog(logs, "postgres-operator", line -> line.contains("syncing of the cluster started"));
     }
 
     /** A round counts only if Patroni's configuration was written, changed or not. */
     public static MakersLog ofPercona(Path logs) {
-        return new MakersLog(logs, "percona-postgresql-operator", "edit-config 0");
+        return new MakersLog(logs, "percona-postgresql-operator", line -> line.startsWith("edit-config 0"));
     }
 
     /**
@@ -44,16 +45,16 @@ public record MakersLog(Path logs, String deployment, String round) {
 
     /** How many lines of all cities hold a text. */
     public long lines(String text) {
-        return City.ALL.stream().mapToLong(city -> lines(city, text)).sum();
+        return City.ALL.stream()
+                .mapToLong(city -> lines(city, line -> line.contains(text)))
+                .sum();
     }
 
-    private long lines(City city, String text) {
+    private long lines(City city, Predicate<String> wanted) {
         try (var files = Files.newDirectoryStream(logs, "%s-%s-*.log".formatted(city, deployment))) {
             long lines = 0;
             for (Path file : files) {
-                lines += Files.readAllLines(file).stream()
-                        .filter(line -> line.contains(text))
-                        .count();
+                lines += Files.readAllLines(file).stream().filter(wanted).count();
             }
             return lines;
         } catch (IOException e) {
