@@ -7,6 +7,7 @@ import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Starts;
 import dev.siaga.rules.failover.Streams;
 import dev.siaga.rules.words.City;
+import java.util.Map;
 
 /** A snapshot in which some parts are replaced, and all others stay. */
 public final class Altered {
@@ -36,6 +37,31 @@ public final class Altered {
     public Altered with(Estate other) {
         estate = other;
         return this;
+    }
+
+    public Altered with(Estate.Commits commits) {
+        return with(estate.upstreams(), commits);
+    }
+
+    public Altered knowing(Map<City, Estate.Upstream> upstreams) {
+        return with(upstreams, estate.commits());
+    }
+
+    private Altered with(Map<City, Estate.Upstream> upstreams, Estate.Commits commits) {
+        return with(new Estate(
+                estate.cities(),
+                estate.preferred(),
+                estate.timing(),
+                estate.recoveryPointBytes(),
+                estate.onRpoBreach(),
+                estate.paused(),
+                estate.dryRun(),
+                estate.failback(),
+                estate.switchover(),
+                upstreams,
+                estate.onServicesDown(),
+                estate.nearest(),
+                commits));
     }
 
     public Altered with(Quorum other) {

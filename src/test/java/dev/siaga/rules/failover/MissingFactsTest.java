@@ -64,21 +64,6 @@ class MissingFactsTest {
     }
 
     private static Snapshot knowing(Map<City, Estate.Upstream> upstreams, Snapshot s) {
-        Estate e = s.estate();
-        var estate = new Estate(
-                e.cities(),
-                e.preferred(),
-                e.timing(),
-                e.recoveryPointBytes(),
-                e.onRpoBreach(),
-                e.paused(),
-                e.dryRun(),
-                e.failback(),
-                e.switchover(),
-                upstreams,
-                e.onServicesDown(),
-                e.nearest(),
-                e.commits());
-        return new Altered(s).with(estate).snapshot();
+        return new Altered(s).knowing(upstreams).snapshot();
     }
 }

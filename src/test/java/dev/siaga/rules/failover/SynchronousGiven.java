@@ -110,21 +110,6 @@ final class SynchronousGiven {
 
     static Snapshot snapshot(Given given, Streams streams, Estate.Commits commits) {
         Snapshot s = given.snapshot();
-        Estate e = s.estate();
-        Estate estate = new Estate(
-                e.cities(),
-                e.preferred(),
-                e.timing(),
-                e.recoveryPointBytes(),
-                e.onRpoBreach(),
-                e.paused(),
-                e.dryRun(),
-                e.failback(),
-                e.switchover(),
-                e.upstreams(),
-                e.onServicesDown(),
-                e.nearest(),
-                commits);
-        return new Altered(s).with(estate).with(silentAsSeen(s, streams)).snapshot();
+        return new Altered(s).with(commits).with(silentAsSeen(s, streams)).snapshot();
     }
 }
