@@ -2,6 +2,7 @@ package dev.siaga.adapter.patroni;
 
 import dev.siaga.rules.failover.Lsn;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -89,12 +90,18 @@ public record MemberStatus(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The names of those whose receipt PostgreSQL counts when a commit waits. */
+    /**
+     * The names of those whose receipt PostgreSQL counts when a commit waits. A name that two connections have is left
+     * out: a receipt under it may come from either, so it proves nothing about one of them.
+     */
     public Set<String> counted() {
+        List<String> all =
+                replication.stream().map(Replication::applicationName).toList();
         return replication.stream()
                 .filter(connection -> connection.state().equals(Replication.STREAMING))
                 .filter(connection -> COUNTED.contains(connection.syncState()))
                 .map(Replication::applicationName)
+                .filter(name -> Collections.frequency(all, name) == 1)
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -251,6 +251,19 @@ class ParsingTest {
                          "replication": [{"application_name": "a", "state": "catchup"}, {"application_name": "b"}]}""").followers());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"streaming", "catchup"})
+    void aNameThatTwoConnectionsHaveIsNotCounted(String second) {
+        MemberStatus primary = status("""
+                {"state": "running", "role": "primary", "patroni": {}, "replication": [
+                 {"application_name": "a", "state": "streaming", "sync_state": "quorum"},
+                 {"application_name": "b", "state": "streaming", "sync_state": "quorum"},
+                 {"application_name": "a", "state": "%s", "sync_state": "quorum"}]}""".formatted(second));
+
+        assertEquals(Set.of("b"), primary.counted());
+        assertEquals(Set.of("a", "b"), primary.followers());
+    }
+
     private static MemberStatus status(String body) {
         return Parsing.status(body.getBytes(StandardCharsets.UTF_8));
     }

@@ -19,6 +19,7 @@ import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Lsn;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -165,15 +166,19 @@ class PatroniFactsIT extends TwoClusters {
     }
 
     @Test
-    void commitsWaitForAMemberOfAnotherClusterByItsName() {
+    void commitsWaitForAMemberOfAnotherClusterByItsNameAndForWhoeverElseHasThat() throws IOException {
         String follower = standby.scope() + "-0";
         change(primary, ConfigPatch.awaitReceipts(Optional.of("ANY 1 (\"%s\")".formatted(follower))));
-        until(
-                "its receipt to count",
-                () -> status(primary).orElseThrow().counted().equals(Set.of(follower)));
+        until("its receipt to count", () -> counted().equals(Set.of(follower)));
+
+        Process namesake = primary.receiver(follower);
+        until("both to count", () -> syncStates().equals(List.of("quorum", "quorum")));
+        assertEquals(Set.of(), counted());
+        namesake.destroyForcibly();
+        until("it to count alone again", () -> counted().equals(Set.of(follower)));
 
         change(primary, ConfigPatch.awaitReceipts(Optional.empty()));
-        until("nobody's to count", () -> status(primary).orElseThrow().counted().isEmpty());
+        until("nobody's to count", () -> counted().isEmpty());
         assertEquals(Set.of(follower), status(primary).orElseThrow().followers());
     }
 

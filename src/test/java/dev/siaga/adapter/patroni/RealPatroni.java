@@ -142,6 +142,16 @@ public final class RealPatroni implements AutoCloseable {
         return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port() + "/postgres?user=postgres");
     }
 
+    /** One more that streams from its database under this name, and sends receipts as a standby does. */
+    Process receiver(String name) throws IOException {
+        Path log = Files.createTempDirectory(home.getParent(), "received");
+        String from = "host=127.0.0.1 port=%d user=postgres application_name=%s".formatted(port(), name);
+        return new ProcessBuilder(programs() + "/pg_receivewal", "--synchronous", "-D", log.toString(), "-d", from)
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolveSibling(scope + "-receiver.log").toFile())
+                .start();
+    }
+
     /** Whether its database takes connections. */
     public boolean accepts() {
         try (var connection = connect()) {

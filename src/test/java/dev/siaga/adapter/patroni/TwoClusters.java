@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,6 +146,18 @@ abstract class TwoClusters {
 
     Optional<MemberStatus> status(RealPatroni member) {
         return client.status(member.open()).asOptional();
+    }
+
+    /** Whose receipts Siaga relies on. */
+    Set<String> counted() {
+        return status(primary).orElseThrow().counted();
+    }
+
+    /** What PostgreSQL says of the receipts of each that streams from the primary. */
+    List<String> syncStates() {
+        return status(primary).orElseThrow().replication().stream()
+                .map(Replication::syncState)
+                .toList();
     }
 
     boolean is(RealPatroni member, Role role) {
