@@ -71,7 +71,11 @@ record ReplicationStatus(
                                 policy.commits(),
                                 receipts.waits(),
                                 new Synchrony.Streaming(
-                                        Set.copyOf(receiving), leaders(q), undoing(findings), byPatroni(s))))
+                                        Set.copyOf(receiving),
+                                        leaders(q),
+                                        Synchrony.namesake(s, q),
+                                        undoing(findings),
+                                        byPatroni(s))))
                         : Optional.empty(),
                 way(findings, primary, policy.cities(), needed));
     }

@@ -11,7 +11,9 @@ import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.SynchronousEstate;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.simulation.Altered;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,20 @@ class ReplicationStatusTest {
         assertEquals("False MakerUndoes", words(synchronous));
     }
 
+    /** With one manifest in every city, each may be led by another of its members. */
+    @Test
+    void a_member_here_with_the_name_of_another_city_s_leader_is_named_unless_the_estate_is_in_step() {
+        Member.Running member = GivenEstate.runs(Member.Role.REPLICA);
+        String alike = RECEIVES.replace("surabaya-0", member.name());
+
+        hear(synchronous, "\"retired\":false", alike, 12_345);
+        assertEquals("False ComingInStep", words(synchronous));
+        assertEquals("False MembersAlike", words(synchronous, seen(synchronous, member)));
+
+        hear(synchronous, COUNTS, alike, 12_345);
+        assertEquals("True InStep", words(synchronous, seen(synchronous, member)));
+    }
+
     @Test
     void before_anybody_knows_the_primary_nothing_is_promised() {
         assertEquals("Unknown QuorumUnreachable", words(synchronous));
@@ -104,10 +120,20 @@ class ReplicationStatusTest {
     }
 
     private static String words(EstateRuntime estate) {
-        Snapshot seen = seen(estate);
+        return words(estate, seen(estate));
+    }
+
+    private static String words(EstateRuntime estate, Snapshot seen) {
         Optional<Condition> condition =
                 ReplicationStatus.condition(new Conditions(null, 1L), ReplicationStatus.of(estate, seen), seen);
         return condition.map(c -> c.getStatus() + " " + c.getReason()).orElse("none");
+    }
+
+    private static Snapshot seen(EstateRuntime estate, Member member) {
+        Snapshot seen = seen(estate);
+        return new Altered(seen)
+                .with(GivenEstate.look(seen.now(), true, member))
+                .snapshot();
     }
 
     private static Snapshot seen(EstateRuntime estate) {

@@ -105,10 +105,7 @@ final class Receiving {
 
     /** PostgreSQL tells standbys apart by their names alone: a member of this city must not be counted for another's. */
     static boolean apart(Snapshot s, Reachable q) {
-        List<String> others =
-                others(s).flatMap(city -> leading(q, city).stream()).toList();
-        return others.size() == Set.copyOf(others).size()
-                && s.evidence().members().stream().map(Member::name).noneMatch(others::contains);
+        return Synchrony.namesake(s, q).isEmpty();
     }
 
     /** Names that somebody else has set stay. */

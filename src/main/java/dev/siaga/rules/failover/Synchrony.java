@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** How far an estate is whose policy has commits wait for other cities. */
 public sealed interface Synchrony {
@@ -37,14 +38,22 @@ public sealed interface Synchrony {
      *
      * @param receiving the cities beside the primary's that receive its log now
      * @param leaders the members that lead there and in the primary's city, of which each may be primary next
+     * @param namesake see {@link Synchrony#namesake}
      * @param undoing the makers that undo it, by city
      * @param patronis whether Patroni's own synchronous mode is on in the primary's city
      */
-    record Streaming(Set<City> receiving, Map<City, String> leaders, Map<City, String> undoing, boolean patronis) {}
+    record Streaming(
+            Set<City> receiving,
+            Map<City, String> leaders,
+            Optional<String> namesake,
+            Map<City, String> undoing,
+            boolean patronis) {}
 
     /** @param counts whether a failover may count on what other cities have */
     static Synchrony of(List<City> cities, Estate.Commits wanted, boolean counts, Streaming streams) {
-        Optional<String> twice = twice(streams.leaders().values());
+        // A namesake among the replicas of a city that stands by doesn't keep the primary's city from counting.
+        Optional<String> twice =
+                twice(streams.leaders().values()).or(() -> streams.namesake().filter(_ -> !counts));
         boolean enough = streams.receiving().size() >= Receipts.needed(cities.size());
         if (twice.isPresent()) {
             return new Alike(twice.get());
@@ -84,6 +93,14 @@ public sealed interface Synchrony {
                 ? Optional.of(new TooFew())
                 : Optional.<Synchrony>of(new Degraded())
                         .filter(_ -> s.estate().commits() == Estate.Commits.WAIT_OR_DEGRADE);
+    }
+
+    /** A name that a primary of this city would meet twice: among the members here and those that lead other cities. */
+    static Optional<String> namesake(Snapshot s, Quorum.Reachable q) {
+        return twice(Stream.concat(
+                        s.evidence().members().stream().map(Member::name).distinct(),
+                        Receiving.others(s).flatMap(city -> Receiving.leading(q, city).stream()))
+                .toList());
     }
 
     private static Optional<String> twice(Collection<String> names) {

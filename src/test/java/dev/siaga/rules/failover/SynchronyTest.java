@@ -7,6 +7,7 @@ import dev.siaga.rules.failover.Synchrony.Streaming;
 import dev.siaga.rules.words.City;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ class SynchronyTest {
     private static final List<City> CITIES = Stream.of("jakarta", "bandung", "surabaya", "medan", "makassar")
             .map(City::new)
             .toList();
+    private static final Optional<String> NOBODY = Optional.empty();
 
     @ParameterizedTest
     @CsvSource({
@@ -30,7 +32,7 @@ class SynchronyTest {
         "WAIT_OR_DEGRADE, false, 4, Coming"
     })
     void it_is_what_the_policy_wants_and_as_many_receive(Commits wanted, boolean counts, int receiving, String found) {
-        var streams = new Streaming(Set.copyOf(CITIES.subList(1, 1 + receiving)), Map.of(), Map.of(), false);
+        var streams = new Streaming(Set.copyOf(CITIES.subList(1, 1 + receiving)), Map.of(), NOBODY, Map.of(), false);
 
         assertEquals(
                 found, Synchrony.of(CITIES, wanted, counts, streams).getClass().getSimpleName());
@@ -42,9 +44,11 @@ class SynchronyTest {
         Map<City, String> alike = Map.of(CITIES.get(0), "db-0", CITIES.get(3), "db-0", CITIES.get(1), "db-1");
         Map<City, String> undoing = Map.of(CITIES.get(2), "Percona");
 
-        assertEquals(new Synchrony.Alike("db-0"), of(new Streaming(none, alike, undoing, true)));
-        assertEquals(new Synchrony.Undone(CITIES.get(2), "Percona"), of(new Streaming(none, Map.of(), undoing, true)));
-        assertEquals(new Synchrony.Patronis(), of(new Streaming(none, Map.of(), Map.of(), true)));
+        assertEquals(new Synchrony.Alike("db-0"), of(new Streaming(none, alike, NOBODY, undoing, true)));
+        assertEquals(
+                new Synchrony.Undone(CITIES.get(2), "Percona"),
+                of(new Streaming(none, Map.of(), NOBODY, undoing, true)));
+        assertEquals(new Synchrony.Patronis(), of(new Streaming(none, Map.of(), NOBODY, Map.of(), true)));
     }
 
     private static Synchrony of(Streaming streams) {
