@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jakarta is to hand primacy to Bandung, where bandung-0 leads. */
@@ -79,6 +80,30 @@ class LeadInTest {
                         asked(Receipts.NONE, Optional.empty(), Set.of("surabaya-0")),
                         Streams.UNKNOWN,
                         Estate.Commits.ALONE));
+    }
+
+    /** As with Zalando's operator: a receipt under the successor's name might be another's. */
+    @ParameterizedTest
+    @ValueSource(strings = {"bandung-0", "member-0"})
+    void so_does_one_where_members_of_two_cities_have_one_name(String inSurabaya) {
+        Given given = asked(Receipts.NONE, Optional.empty())
+                .beacon(Given.beacon(SURABAYA, Beacon.Role.STANDBY, 1000)
+                        .receiving(Optional.of(inSurabaya), Optional.empty()));
+
+        assertInstanceOf(Demote.class, decision(given, Streams.UNKNOWN, Estate.Commits.ALONE));
+    }
+
+    /** Patroni's own synchronous mode, Percona's operator, or a user: what they have set stays. */
+    @ParameterizedTest
+    @CsvSource({", true", "reporting, false"})
+    void so_does_one_where_somebody_else_says_for_whom_commits_wait(String names, boolean byPatroni) {
+        Given given = asked(Receipts.NONE, Optional.empty());
+        Evidence.Observed seen = (Evidence.Observed) given.snapshot().evidence();
+        var theirs =
+                SynchronousGiven.awaiting(seen, new Evidence.Awaited(Optional.ofNullable(names), false, byPatroni));
+        var look = new Evidence.Observed(seen.at(), seen.members(), theirs, Duration.ZERO);
+
+        assertInstanceOf(Demote.class, decision(given.evidence(look), Streams.UNKNOWN, Estate.Commits.ALONE));
     }
 
     /** Until nobody else can be counted any more, another city may have a commit alone. */
