@@ -98,10 +98,8 @@ class LeadInTest {
     @CsvSource({", true", "reporting, false"})
     void so_does_one_where_somebody_else_says_for_whom_commits_wait(String names, boolean byPatroni) {
         Given given = asked(Receipts.NONE, Optional.empty());
-        Evidence.Observed seen = (Evidence.Observed) given.snapshot().evidence();
-        var theirs =
-                SynchronousGiven.awaiting(seen, new Evidence.Awaited(Optional.ofNullable(names), false, byPatroni));
-        var look = new Evidence.Observed(seen.at(), seen.members(), theirs, Duration.ZERO);
+        var theirs = new Evidence.Awaited(Optional.ofNullable(names), false, byPatroni);
+        Evidence look = SynchronousGiven.lookAwaiting(given.snapshot().evidence(), theirs);
 
         assertInstanceOf(Demote.class, decision(given.evidence(look), Streams.UNKNOWN, Estate.Commits.ALONE));
     }

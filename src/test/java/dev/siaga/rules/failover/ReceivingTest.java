@@ -32,9 +32,7 @@ class ReceivingTest {
                         .receiving(Optional.of("bandung-0"), Optional.empty()))
                 .beacon(Given.beacon(SURABAYA, Beacon.Role.STANDBY, 1000)
                         .receiving(Optional.of("surabaya-0"), Optional.empty()));
-        Evidence.Observed seen = (Evidence.Observed) given.snapshot().evidence();
-        return given.evidence(new Evidence.Observed(
-                seen.at(), seen.members(), SynchronousGiven.awaiting(seen, awaited), Duration.ZERO));
+        return given.evidence(SynchronousGiven.lookAwaiting(given.snapshot().evidence(), awaited));
     }
 
     private static Evidence.Awaited ours(String names) {
@@ -112,11 +110,9 @@ class ReceivingTest {
 
     @Test
     void a_city_that_stands_by_names_another_leader_but_not_in_a_planned_move() {
-        Evidence.Observed seen = (Evidence.Observed) Given.standbyOf(JAKARTA);
         Evidence.Awaited before = ours("ANY 1 (\"jakarta-0\", \"surabaya-0\")");
         Given given = Given.in(BANDUNG)
-                .evidence(new Evidence.Observed(
-                        seen.at(), seen.members(), SynchronousGiven.awaiting(seen, before), Duration.ZERO))
+                .evidence(SynchronousGiven.lookAwaiting(Given.standbyOf(JAKARTA), before))
                 .beacon(Given.beacon(JAKARTA, Beacon.Role.PRIMARY, 1000)
                         .receiving(Optional.of("jakarta-1"), Optional.empty()))
                 .beacon(Given.beacon(SURABAYA, Beacon.Role.STANDBY, 1000)

@@ -27,6 +27,12 @@ final class SynchronousGiven {
         return Given.record(1, JAKARTA).received(receipts);
     }
 
+    /** The same look, but that commits wait for these. */
+    static Evidence lookAwaiting(Evidence seen, Evidence.Awaited awaited) {
+        return new Evidence.Observed(
+                ((Evidence.Observed) seen).at(), seen.members(), awaiting(seen, awaited), Duration.ZERO);
+    }
+
     /** What the evidence says of Patroni's configuration, but that commits wait for these. */
     static Optional<Evidence.Settings> awaiting(Evidence seen, Evidence.Awaited awaited) {
         return seen.settings()
