@@ -172,9 +172,12 @@ class PatroniFactsIT extends TwoClusters {
         until("its receipt to count", () -> counted().equals(Set.of(follower)));
 
         Process namesake = primary.receiver(follower);
-        until("both to count", () -> syncStates().equals(List.of("quorum", "quorum")));
-        assertEquals(Set.of(), counted());
-        namesake.destroyForcibly();
+        try {
+            until("both to count", () -> syncStates().equals(List.of("quorum", "quorum")));
+            assertEquals(Set.of(), counted());
+        } finally {
+            namesake.destroyForcibly();
+        }
         until("it to count alone again", () -> counted().equals(Set.of(follower)));
 
         change(primary, ConfigPatch.awaitReceipts(Optional.empty()));
