@@ -69,7 +69,7 @@ final class Commits {
 
     private long has(long lsn) {
         return receivers().stream()
-                .filter(m -> names.contains(m.name))
+                .filter(m -> names.contains(m.streamsAs))
                 .filter(m -> m.database.log.timeline() == database.log.timeline() && m.database.log.lsn() >= lsn)
                 .count();
     }
@@ -94,7 +94,7 @@ final class Commits {
     }
 
     private boolean counts(Member receiver) {
-        return database.state == State.PRIMARY && names.contains(receiver.name);
+        return database.state == State.PRIMARY && names.contains(receiver.streamsAs);
     }
 
     /** As Patroni tells who streams from its member. */
@@ -106,7 +106,9 @@ final class Commits {
             return List.of();
         }
         return receivers().stream()
-                .map(m -> new Replication(m.name, m.address, Replication.STREAMING, counts(m) ? "quorum" : "async"))
+                .filter(m -> m.streamsAs.equals(m.name) || !database.member.estate.mutant.is(Mutant.NAMESAKE_UNSEEN))
+                .map(m ->
+                        new Replication(m.streamsAs, m.address, Replication.STREAMING, counts(m) ? "quorum" : "async"))
                 .toList();
     }
 }

@@ -28,6 +28,9 @@ final class Member {
     final String name;
     final String address;
     final Postgres database;
+    /** The name by which its sender knows it. */
+    String streamsAs;
+
     Patroni patroni;
     Process process;
     boolean powered = true;
@@ -45,6 +48,7 @@ final class Member {
         this.estate = estate;
         this.city = city;
         this.name = city.name + "-" + number;
+        this.streamsAs = name;
         this.address = "10." + city.index + ".0." + (number + 1);
         this.database = new Postgres(this);
     }

@@ -84,6 +84,8 @@ enum Mutant {
     ONE_SEAL_TOO_FEW,
     /** Another member of the primary's city may be promoted, whatever it lacks. Random faults hardly ever show it: LaggingMemberTest does. */
     ANY_MEMBER_LEADS,
+    /** Nobody sees a second standby under a name that commits wait for. Random faults give no two one name: NamesakeHistoriesTest does. */
+    NAMESAKE_UNSEEN,
     /** A standby city in which Patroni chooses nobody is left to itself. */
     NO_LEADER_NAMED,
     /** A member that doesn't start after a move is left to Patroni. */

@@ -138,7 +138,7 @@ final class MemberQuestion {
                                 status.systemIdentifier(),
                                 status.lastCommit(),
                                 status.promotable(),
-                                new Followers(status.followers(), status.counted()))))
+                                new Followers(status.followers(), status.counted(), status.shared()))))
                 .orElseGet(() -> new Member.Silent(name, "its role is unknown"));
     }
 }

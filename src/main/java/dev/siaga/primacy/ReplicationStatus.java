@@ -74,6 +74,7 @@ record ReplicationStatus(
                                         Set.copyOf(receiving),
                                         leaders(q),
                                         Synchrony.namesake(s, q),
+                                        Synchrony.shared(s, receipts),
                                         undoing(findings),
                                         byPatroni(s))))
                         : Optional.empty(),
@@ -114,7 +115,9 @@ record ReplicationStatus(
 
     /** Whether each commit waits, and not for a city that doesn't receive. */
     Optional<Duration> commitWait() {
-        boolean waits = standing.map(now -> now instanceof Synchrony.InStep || now instanceof Synchrony.Coming)
+        boolean waits = standing.map(now -> now instanceof Synchrony.InStep
+                        || now instanceof Synchrony.Coming
+                        || now instanceof Synchrony.Shared)
                 .orElse(counts && receiving.size() >= needed);
         return waits ? way : Optional.empty();
     }
@@ -187,6 +190,13 @@ record ReplicationStatus(
                         false,
                         "MembersAlike",
                         "two cities have a member %s, and PostgreSQL tells standbys apart by their names: give the members of each city other names"
+                                .formatted(member));
+            case Synchrony.Shared(String member) ->
+                conditions.of(
+                        TYPE,
+                        false,
+                        "MembersAlike",
+                        "two standbys have streamed under the name %s, and PostgreSQL takes the receipts of either: give them other names, and bring back each city that is away"
                                 .formatted(member));
             case Synchrony.Undone(City city, String maker) ->
                 conditions.of(

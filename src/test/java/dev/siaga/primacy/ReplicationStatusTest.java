@@ -77,6 +77,15 @@ class ReplicationStatusTest {
     }
 
     @Test
+    void a_name_that_is_written_down_for_two_cities_is_told_in_every_city_and_commits_still_wait() {
+        String both = ",\"members\":{\"jakarta\":[\"surabaya-0\"],\"surabaya\":[\"surabaya-0\"]}}";
+        hear(synchronous, COUNTS.replace("}", both), RECEIVES, 12_345);
+
+        assertEquals("False MembersAlike", words(synchronous));
+        assertEquals(new Replication("Synchronous", List.of("surabaya"), "12ms"), told(synchronous, Optional.empty()));
+    }
+
+    @Test
     void before_anybody_knows_the_primary_nothing_is_promised() {
         assertEquals("Unknown QuorumUnreachable", words(synchronous));
 

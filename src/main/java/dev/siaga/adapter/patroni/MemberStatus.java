@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a member says of itself. While PostgreSQL isn't up only state, role and identity are there.
@@ -44,6 +45,7 @@ public record MemberStatus(
         Optional<Instant> clock) {
 
     private static final Set<String> COUNTED = Set.of("quorum", "sync");
+    private static final Set<String> RECEIVING = Set.of(Replication.STREAMING, "catchup");
 
     public MemberStatus {
         replication = List.copyOf(replication);
@@ -97,12 +99,28 @@ public record MemberStatus(
     public Set<String> counted() {
         List<String> all =
                 replication.stream().map(Replication::applicationName).toList();
+        return awaited().filter(name -> Collections.frequency(all, name) == 1).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * The names whose receipt PostgreSQL counts, and under which a second one receives or catches up. A connection that
+     * has only begun is no second one: it may be the same standby, which is refused the slot that it still holds.
+     */
+    public Set<String> shared() {
+        List<String> receiving = replication.stream()
+                .filter(connection -> RECEIVING.contains(connection.state()))
+                .map(Replication::applicationName)
+                .toList();
+        return awaited()
+                .filter(name -> Collections.frequency(receiving, name) > 1)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private Stream<String> awaited() {
         return replication.stream()
                 .filter(connection -> connection.state().equals(Replication.STREAMING))
                 .filter(connection -> COUNTED.contains(connection.syncState()))
-                .map(Replication::applicationName)
-                .filter(name -> Collections.frequency(all, name) == 1)
-                .collect(Collectors.toUnmodifiableSet());
+                .map(Replication::applicationName);
     }
 
     /** How far this member's log reaches. */

@@ -129,6 +129,7 @@ public final class FailoverDecider {
         if (seen.running(Member.Role.PRIMARY).isPresent()) {
             return seen.settings()
                     .flatMap(settings -> ServicesDown.writes(s, q, h, settings))
+                    .or(() -> record.flatMap(r -> Namesakes.toWriteDown(s, q, r)))
                     .or(() -> Detour.toEnd(s, q))
                     .or(() -> record.flatMap(r -> PlannedMove.requested(s, q, r)))
                     .or(() -> record.flatMap(r -> ServicesDown.move(s, q, r)))

@@ -7,12 +7,14 @@ import java.util.Set;
  *
  * @param caughtUp all that do and are up to date
  * @param counted those whose receipt PostgreSQL counts when a commit waits, and whose name no other one has
+ * @param shared the names that commits wait for, and under which more than one receives
  */
-public record Followers(Set<String> caughtUp, Set<String> counted) {
-    public static final Followers UNKNOWN = new Followers(Set.of(), Set.of());
+public record Followers(Set<String> caughtUp, Set<String> counted, Set<String> shared) {
+    public static final Followers UNKNOWN = new Followers(Set.of(), Set.of(), Set.of());
 
     public Followers {
         caughtUp = Set.copyOf(caughtUp);
         counted = Set.copyOf(counted);
+        shared = Set.copyOf(shared);
     }
 }

@@ -36,6 +36,7 @@ final class LeadIn {
         if (awaited.isEmpty()
                 || successor.filter(streaming::contains).isEmpty()
                 || !Receiving.apart(s, q)
+                || Synchrony.shared(s, record.receipts()).isPresent()
                 || Receiving.startsSoon(s)
                 || synchronous && !record.receipts().waits()) {
             return Optional.empty();

@@ -123,6 +123,7 @@ final class Receiving {
         List<String> all = others(s)
                 .filter(city -> !now.out(city))
                 .flatMap(city -> named(q, now, city).stream())
+                .distinct()
                 .toList();
         List<String> there = all.stream()
                 .filter(name -> !serves || s.streams().lately().contains(name))
@@ -161,6 +162,9 @@ final class Receiving {
      * all others have come as far.
      */
     private static Optional<FailoverDecision> proved(Snapshot s, Reachable q, EpochRecord record) {
+        if (!Namesakes.streaming(s).isEmpty()) {
+            return Optional.empty(); // the second one may be in a city that would be taken for out
+        }
         Receipts next = record.receipts();
         for (City city : others(s).toList()) {
             Optional<String> alone = leading(q, city)

@@ -27,6 +27,9 @@ public sealed interface Synchrony {
     /** PostgreSQL tells standbys apart by their names alone. */
     record Alike(String member) implements Synchrony {}
 
+    /** Commits wait, but a receipt under this name may be of another city than is meant. */
+    record Shared(String member) implements Synchrony {}
+
     /** This maker of a city's Patroni takes the names out again. */
     record Undone(City city, String maker) implements Synchrony {}
 
@@ -39,6 +42,7 @@ public sealed interface Synchrony {
      * @param receiving the cities beside the primary's that receive its log now
      * @param leaders the members that lead there and in the primary's city, of which each may be primary next
      * @param namesake see {@link Synchrony#namesake}
+     * @param shared see {@link Synchrony#shared}
      * @param undoing the makers that undo it, by city
      * @param patronis whether Patroni's own synchronous mode is on in the primary's city
      */
@@ -46,6 +50,7 @@ public sealed interface Synchrony {
             Set<City> receiving,
             Map<City, String> leaders,
             Optional<String> namesake,
+            Optional<String> shared,
             Map<City, String> undoing,
             boolean patronis) {}
 
@@ -57,6 +62,9 @@ public sealed interface Synchrony {
         boolean enough = streams.receiving().size() >= Receipts.needed(cities.size());
         if (twice.isPresent()) {
             return new Alike(twice.get());
+        }
+        if (streams.shared().isPresent()) {
+            return new Shared(streams.shared().get());
         }
         if (!streams.undoing().isEmpty()) {
             City first = cities.stream()
@@ -101,6 +109,16 @@ public sealed interface Synchrony {
                         s.evidence().members().stream().map(Member::name).distinct(),
                         Receiving.others(s).flatMap(city -> Receiving.leading(q, city).stream()))
                 .toList());
+    }
+
+    /** A name under which two standbys stream now, or that is written down for two cities. */
+    static Optional<String> shared(Snapshot s, Receipts receipts) {
+        return Namesakes.streaming(s).stream()
+                .min(String::compareTo)
+                .or(() -> twice(receipts.members().values().stream()
+                        .flatMap(Set::stream)
+                        .sorted()
+                        .toList()));
     }
 
     private static Optional<String> twice(Collection<String> names) {

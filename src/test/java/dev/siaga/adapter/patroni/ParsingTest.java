@@ -252,8 +252,8 @@ class ParsingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"streaming", "catchup"})
-    void aNameThatTwoConnectionsHaveIsNotCounted(String second) {
+    @CsvSource({"streaming, true", "catchup, true", "startup, false"})
+    void aNameThatTwoConnectionsHaveIsNotCounted(String second, boolean receives) {
         MemberStatus primary = status("""
                 {"state": "running", "role": "primary", "patroni": {}, "replication": [
                  {"application_name": "a", "state": "streaming", "sync_state": "quorum"},
@@ -261,6 +261,7 @@ class ParsingTest {
                  {"application_name": "a", "state": "%s", "sync_state": "quorum"}]}""".formatted(second));
 
         assertEquals(Set.of("b"), primary.counted());
+        assertEquals(receives ? Set.of("a") : Set.of(), primary.shared());
         assertEquals(Set.of("a", "b"), primary.followers());
     }
 

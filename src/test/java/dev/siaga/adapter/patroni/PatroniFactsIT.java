@@ -175,6 +175,7 @@ class PatroniFactsIT extends TwoClusters {
         try {
             until("both to count", () -> syncStates().equals(List.of("quorum", "quorum")));
             assertEquals(Set.of(), counted());
+            assertEquals(Set.of(follower), status(primary).orElseThrow().shared());
         } finally {
             namesake.destroyForcibly();
         }

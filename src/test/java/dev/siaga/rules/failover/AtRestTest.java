@@ -36,7 +36,7 @@ class AtRestTest {
     }
 
     private static Given waiting(Set<String> receivers) {
-        var primary = Members.feeding("member-0", Member.Role.PRIMARY, new Followers(receivers, receivers));
+        var primary = Members.feeding("member-0", Member.Role.PRIMARY, new Followers(receivers, receivers, Set.of()));
         return Given.in(JAKARTA)
                 .record(SynchronousGiven.record(SynchronousGiven.PROVED))
                 .evidence(new Evidence.Observed(

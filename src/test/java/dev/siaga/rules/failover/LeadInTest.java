@@ -253,7 +253,7 @@ class LeadInTest {
     }
 
     private static Member running(String name, Member.Role role, Set<String> streaming) {
-        return Members.feeding(name, role, new Followers(streaming, Set.of()));
+        return Members.feeding(name, role, new Followers(streaming, Set.of(), Set.of()));
     }
 
     /** Bandung is counted since this position, by names that were set so long ago. */

@@ -32,7 +32,8 @@ class SynchronyTest {
         "WAIT_OR_DEGRADE, false, 4, Coming"
     })
     void it_is_what_the_policy_wants_and_as_many_receive(Commits wanted, boolean counts, int receiving, String found) {
-        var streams = new Streaming(Set.copyOf(CITIES.subList(1, 1 + receiving)), Map.of(), NOBODY, Map.of(), false);
+        var streams =
+                new Streaming(Set.copyOf(CITIES.subList(1, 1 + receiving)), Map.of(), NOBODY, NOBODY, Map.of(), false);
 
         assertEquals(
                 found, Synchrony.of(CITIES, wanted, counts, streams).getClass().getSimpleName());
@@ -44,11 +45,11 @@ class SynchronyTest {
         Map<City, String> alike = Map.of(CITIES.get(0), "db-0", CITIES.get(3), "db-0", CITIES.get(1), "db-1");
         Map<City, String> undoing = Map.of(CITIES.get(2), "Percona");
 
-        assertEquals(new Synchrony.Alike("db-0"), of(new Streaming(none, alike, NOBODY, undoing, true)));
+        assertEquals(new Synchrony.Alike("db-0"), of(new Streaming(none, alike, NOBODY, NOBODY, undoing, true)));
         assertEquals(
                 new Synchrony.Undone(CITIES.get(2), "Percona"),
-                of(new Streaming(none, Map.of(), NOBODY, undoing, true)));
-        assertEquals(new Synchrony.Patronis(), of(new Streaming(none, Map.of(), NOBODY, Map.of(), true)));
+                of(new Streaming(none, Map.of(), NOBODY, NOBODY, undoing, true)));
+        assertEquals(new Synchrony.Patronis(), of(new Streaming(none, Map.of(), NOBODY, NOBODY, Map.of(), true)));
     }
 
     private static Synchrony of(Streaming streams) {
