@@ -28,6 +28,7 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.lab.estate.PageFailoverIT",
             "dev.siaga.lab.estate.SynchronousIT",
             "dev.siaga.lab.estate.DetourIT",
+            "dev.siaga.lab.estate.NamesakeIT",
             "dev.siaga.lab.estate.DatabaseFaultIT",
             "dev.siaga.lab.estate.GuardedEstatesIT",
             "dev.siaga.lab.estate.QuorumFullIT",
