@@ -1,7 +1,5 @@
 package dev.siaga.image;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.siaga.app.SampleEstate;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.SingleCity;
@@ -18,7 +16,6 @@ import java.util.List;
  * writes what it had loaded, linked and counted. It fits only the files it was recorded with, at the places and with the times that they have in the image.
  */
 final class CacheRecording {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration AT_WORK = Duration.ofSeconds(15);
 
     private CacheRecording() {}
@@ -59,7 +56,7 @@ final class CacheRecording {
     }
 
     private static void exercise(Container operator, SingleCity city) throws IOException, InterruptedException {
-        await("the operator ready").atMost(PATIENCE).until(() -> operator.health("ready") == 200);
+        operator.awaitReady();
         SampleEstate sample = SampleEstate.inNewNamespace(city.client());
         sample.apply("orders", "jakarta", "bandung", "surabaya");
         sample.awaitValid("orders");

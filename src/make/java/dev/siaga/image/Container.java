@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ final class Container implements AutoCloseable {
     /** A JVM that was recorded makes its cache before it ends. */
     private static final Duration GRACE = Duration.ofSeconds(120);
 
+    private static final Duration TO_START = Duration.ofSeconds(120);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(PATIENCE).build();
@@ -103,8 +105,37 @@ final class Container implements AutoCloseable {
         return process.pid();
     }
 
-    boolean isAlive() {
-        return process.isAlive();
+    /** Fails with what the operator has said if it ends instead, or takes too long. */
+    void awaitReady() {
+        Patience.until(
+                "the operator's readiness", TO_START, () -> !process.isAlive() || isReady(), () -> ": " + said());
+        if (!process.isAlive()) {
+            throw new IllegalStateException(
+                    "the operator has ended with %d: %s".formatted(process.exitValue(), said()));
+        }
+    }
+
+    private boolean isReady() throws IOException, InterruptedException {
+        try {
+            return health("ready") == 200;
+        } catch (HttpTimeoutException busy) {
+            return false;
+        }
+    }
+
+    /** Waits for a program that ends by itself, and returns what it has said. */
+    String awaitEnd() {
+        Patience.until("its end", TO_START, () -> !process.isAlive(), () -> ": " + said());
+        return said();
+    }
+
+    /** The text, not the path: the log of a test is removed with its folder. */
+    private String said() {
+        try {
+            return Files.readString(log);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Since it was started. */
@@ -115,7 +146,7 @@ final class Container implements AutoCloseable {
     /** Asks it to end, waits for that, and returns its exit code. */
     int stop() {
         process.destroy();
-        Patience.until("its end after a SIGTERM", GRACE, () -> !process.isAlive(), () -> ": see " + log);
+        Patience.until("its end after a SIGTERM", GRACE, () -> !process.isAlive(), () -> ": " + said());
         return process.exitValue();
     }
 

@@ -1,6 +1,5 @@
 package dev.siaga.image;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +9,6 @@ import dev.siaga.lab.SingleCity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageIT {
     private static final Path BASE = Path.of("target/image/base");
     private static final Path APPLICATION = Path.of("target/quarkus-app");
-    private static final Duration SOON = Duration.ofSeconds(120);
     private static final List<String> LABELS = List.of("version", "title", "revision", "licenses");
 
     @TempDir
@@ -54,7 +51,7 @@ class ImageIT {
             Deployed deployed = Deployed.in(city, folder.resolve("ready"));
             try (Container operator =
                     Container.start(image, deployed, image.entrypoint(), folder.resolve("ready.log"))) {
-                awaitReady(operator, folder.resolve("ready.log"));
+                operator.awaitReady();
 
                 Path proc = Path.of("/proc", Long.toString(operator.pid()));
                 String status = Files.readString(proc.resolve("status"));
@@ -82,14 +79,14 @@ class ImageIT {
             Path log = folder.resolve("cached.log");
             try (Container operator =
                     Container.start(cached, deployed, words(cached, CacheRecording.asInItsPod()), log)) {
-                awaitReady(operator, log);
+                operator.awaitReady();
                 assertTrue(mapped(operator).contains(ImagePlan.CACHE), Files.readString(log));
                 operator.stop();
             }
             // Another layout of objects than the cache was recorded with.
             try (Container operator =
                     Container.start(cached, deployed, words(cached, List.of("-XX:-UseCompressedOops")), log)) {
-                awaitReady(operator, log);
+                operator.awaitReady();
                 operator.stop();
             }
         }
@@ -148,11 +145,6 @@ class ImageIT {
         return city;
     }
 
-    private static void awaitReady(Container operator, Path log) throws IOException {
-        await("ready").atMost(SOON).until(() -> !operator.isAlive() || operator.health("ready") == 200);
-        assertTrue(operator.isAlive(), Files.readString(log));
-    }
-
     /** The entrypoint, with more options of the JVM before the others, and arguments behind. */
     private static List<String> words(UnpackedImage image, List<String> options, String... arguments) {
         List<String> words = new ArrayList<>(image.entrypoint());
@@ -179,9 +171,9 @@ class ImageIT {
         Path log = Files.createTempFile(folder, "said", ".log");
         Deployed alone = new Deployed(Map.of(), Map.of(), folder);
         try (Container program = Container.start(image, alone, command, log)) {
-            await("its end").atMost(SOON).until(() -> !program.isAlive());
+            String said = program.awaitEnd();
+            assertFalse(said.isEmpty());
+            return said;
         }
-        assertFalse(Files.readString(log).isEmpty());
-        return Files.readString(log);
     }
 }

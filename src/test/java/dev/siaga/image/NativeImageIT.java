@@ -1,6 +1,5 @@
 package dev.siaga.image;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +52,7 @@ class NativeImageIT {
         Path log = folder.resolve("said.log");
         Deployed alone = new Deployed(Map.of(), Map.of(), folder);
         try (Container program = Container.start(image, alone, command, log)) {
-            await("its end").atMost(Duration.ofSeconds(60)).until(() -> !program.isAlive());
+            return program.awaitEnd();
         }
-        return Files.readString(log);
     }
 }
