@@ -43,6 +43,18 @@ public record Receipts(boolean waits, Map<City, Set<String>> members, int suspic
         return members.getOrDefault(city, Set.of()).stream().sorted().findFirst();
     }
 
+    /** By which name commits wait for a city that isn't heard of: one that no other city may have, if there is such. */
+    Optional<String> known(City city) {
+        return members.getOrDefault(city, Set.of()).stream()
+                .sorted()
+                .filter(name -> members.values().stream()
+                                .filter(its -> its.contains(name))
+                                .count()
+                        == 1)
+                .findFirst()
+                .or(() -> leader(city));
+    }
+
     Receipts with(City city, Set<String> its) {
         Map<City, Set<String>> all = new HashMap<>(members);
         all.put(city, Set.copyOf(its));

@@ -154,7 +154,7 @@ final class Receiving {
 
     /** Who leads a city; while it isn't heard of, who is known to have led it. */
     private static Optional<String> named(Reachable q, Receipts now, City city) {
-        return leading(q, city).or(() -> now.leader(city));
+        return leading(q, city).or(() -> now.known(city));
     }
 
     /**

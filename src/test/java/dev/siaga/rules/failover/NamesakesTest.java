@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.siaga.rules.failover.FailoverDecision.AwaitReceipts;
 import dev.siaga.rules.failover.FailoverDecision.Demote;
 import dev.siaga.rules.failover.FailoverDecision.WriteReceipts;
 import dev.siaga.rules.words.City;
@@ -65,6 +66,17 @@ class NamesakesTest {
                     Reason.SERVING,
                     decision(serving(IN_EITHER, followers), streams(followers)).reason());
         }
+    }
+
+    @Test
+    void commits_still_wait_for_that_city_by_its_own_name_too() {
+        Followers both = new Followers(Set.of(NAME, "surabaya-0"), Set.of(), Set.of(NAME));
+        Given given = serving(PROVED.wider(SURABAYA, NAME), both);
+
+        assertEquals(
+                Optional.of(Receiving.names(1, List.of(NAME, "surabaya-0"))),
+                assertInstanceOf(AwaitReceipts.class, decision(given, streams(both)))
+                        .names());
     }
 
     @ParameterizedTest
