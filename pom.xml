@@ -362,6 +362,7 @@
           <jvm>${project.basedir}/tools/sandbox/bin/java</jvm>
           <environmentVariables>
             <SIAGA_JDK>${java.home}</SIAGA_JDK>
+            <SIAGA_ASKED>${it.test}</SIAGA_ASKED>
             <SIAGA_AUDIT>${project.build.directory}/audit</SIAGA_AUDIT>
             <SIAGA_TIMES>${project.build.directory}/times</SIAGA_TIMES>
           </environmentVariables>
