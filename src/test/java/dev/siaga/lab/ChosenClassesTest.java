@@ -22,12 +22,14 @@ class ChosenClassesTest {
     void a_suite_that_is_asked_for_runs_also_beside_other_classes() throws IOException {
         assertEquals(List.of(SUITE), left("ServedIT", SUITE));
         assertEquals(List.of(SUITE, ANOTHER), left("LabIT,ServedIT", ANOTHER, SUITE));
+        assertEquals(List.of(SUITE), left("Served*", SUITE));
     }
 
     @Test
     void else_it_runs_in_place_of_its_classes_and_not_without_them() throws IOException {
         assertEquals(List.of(SUITE, ANOTHER), left("", ANOTHER, OF_THE_SUITE, SUITE));
         assertEquals(List.of(ANOTHER), left("", ANOTHER, SUITE));
+        assertEquals(List.of(ANOTHER), left("null", ANOTHER, SUITE));
     }
 
     /** The list is there already, so the JVM that would make it only tells its version. */
