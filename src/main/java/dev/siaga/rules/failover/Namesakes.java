@@ -1,6 +1,5 @@
 package dev.siaga.rules.failover;
 
-import dev.siaga.rules.failover.FailoverDecision.WriteReceipts;
 import dev.siaga.rules.failover.Quorum.Reachable;
 import dev.siaga.rules.words.City;
 import java.util.List;
@@ -17,24 +16,26 @@ final class Namesakes {
     /** Each such city may be alone with an acknowledged write from now on, until it is proved anew. */
     static Optional<FailoverDecision> toWriteDown(Snapshot s, Reachable q, EpochRecord record) {
         Receipts now = record.receipts();
-        // One that is missing in the record proves nothing as it is.
-        List<City> unknown = Receiving.others(s)
-                .filter(city -> Receiving.leading(q, city).isEmpty())
-                .filter(now.members()::containsKey)
-                .toList();
         Receipts next = now;
         for (String name : streaming(s)) {
-            for (City city : unknown) {
+            for (City city : mayHaveIt(s, q, now)) {
                 next = next.wider(city, name);
             }
         }
         return next.equals(now)
                 ? Optional.empty()
-                : Optional.of(new WriteReceipts(
-                        record.epoch(),
+                : Receiving.write(
+                        record,
                         next,
-                        Reason.COMMITS_AWAITED,
-                        "two standbys have one name: a city that isn't heard of may be alone with a commit"));
+                        "two standbys have one name: a city that isn't heard of may be alone with a commit");
+    }
+
+    /** A city that is missing in the record is left out: it proves nothing as it is. */
+    private static List<City> mayHaveIt(Snapshot s, Reachable q, Receipts now) {
+        return Receiving.others(s)
+                .filter(city -> Receiving.leading(q, city).isEmpty())
+                .filter(now.members()::containsKey)
+                .toList();
     }
 
     /** The names that two have now. Only the primary's city sees them. */

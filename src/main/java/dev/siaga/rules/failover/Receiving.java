@@ -207,7 +207,7 @@ final class Receiving {
                 .isPresent();
     }
 
-    private static Optional<FailoverDecision> write(EpochRecord record, Receipts next, String why) {
+    static Optional<FailoverDecision> write(EpochRecord record, Receipts next, String why) {
         return Optional.of(new WriteReceipts(record.epoch(), next, Reason.COMMITS_AWAITED, why));
     }
 
