@@ -16,6 +16,15 @@ final class Histories {
         return Stream.of(names.split(" ")).map(Fault::valueOf).toList();
     }
 
+    /** Goes on until a failover counts on other cities' receipts, and returns the city that holds primacy. */
+    static SimCity inStep(SimEstate estate) {
+        History.settle(estate, 60 * World.S, "the estate was not adopted");
+        estate.world.run(estate.world.now() + 15 * World.S);
+        assertTrue(estate.witness.relied);
+        return estate.cities.get(
+                estate.names.indexOf(estate.witness.holder().orElseThrow().city()));
+    }
+
     static void hold(int cities, Estate.Commits commits, List<Long> seeds, List<Fault> faults) {
         List<String> broken = new ArrayList<>();
         for (long seed : seeds) {

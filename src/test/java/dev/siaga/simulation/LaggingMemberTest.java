@@ -32,9 +32,7 @@ class LaggingMemberTest {
                 .filter(drawn -> drawn.scenario.onRpoBreach() == Estate.OnRpoBreach.HOLD)
                 .findFirst()
                 .orElseThrow();
-        History.settle(estate, 60 * World.S, "the estate was not adopted");
-        estate.world.run(estate.world.now() + 15 * World.S);
-        assertTrue(estate.witness.relied);
+        Histories.inStep(estate);
         Member primary = estate.witness.accepting().getFirst();
         Member other = primary.city.members.stream()
                 .filter(member -> member != primary)

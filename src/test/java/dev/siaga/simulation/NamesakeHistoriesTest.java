@@ -68,11 +68,7 @@ class NamesakeHistoriesTest {
 
     /** Returns the city that was primary. */
     private static SimCity play(SimEstate estate) {
-        History.settle(estate, 60 * World.S, "the estate was not adopted");
-        pass(estate, 15);
-        assertTrue(estate.witness.relied);
-        SimCity old = estate.cities.get(
-                estate.names.indexOf(estate.witness.holder().orElseThrow().city()));
+        SimCity old = Histories.inStep(estate);
         List<SimCity> others =
                 estate.cities.stream().filter(city -> city != old).toList();
         SimCity away = others.get(0);

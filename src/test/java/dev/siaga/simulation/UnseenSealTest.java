@@ -31,11 +31,7 @@ class UnseenSealTest {
 
     private static Optional<Throwable> play(Mutant mutant) {
         SimEstate estate = new SimEstate(SEED, 3, Estate.Commits.WAIT, mutant, null);
-        History.settle(estate, 60 * World.S, "the estate was not adopted");
-        estate.world.run(estate.world.now() + 15 * World.S);
-        assertTrue(estate.witness.relied);
-        SimCity old = estate.cities.get(
-                estate.names.indexOf(estate.witness.holder().orElseThrow().city()));
+        SimCity old = Histories.inStep(estate);
         SimCity slow = estate.cities.get((old.index + 1) % 3);
         Set<SimCity> told = new HashSet<>();
         estate.witness.moments = (what, city) -> {
