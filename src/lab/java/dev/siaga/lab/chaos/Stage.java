@@ -93,10 +93,11 @@ record Stage(ServedEstate served, Path folder, Narrator narrator) implements Aut
     }
 
     private boolean isFenced(City city) {
-        return running().policies().status(city).stream()
-                .flatMap(status -> status.conditions().stream())
-                .anyMatch(condition -> condition.getType().equals("Fenced")
-                        && condition.getStatus().equals("True"));
+        return running()
+                .policies()
+                .condition(city, "Fenced")
+                .filter(fenced -> fenced.getStatus().equals("True"))
+                .isPresent();
     }
 
     private boolean isServed(City city) {

@@ -2,11 +2,9 @@ package dev.siaga.lab.estate;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.lab.City;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
 import java.time.Duration;
-import java.util.Optional;
 
 /** What the cities say of their own fences, in conditions and Events, and how often their kubelets have restarted members. */
 record FenceWatch(RunningEstate running) {
@@ -17,7 +15,8 @@ record FenceWatch(RunningEstate running) {
         running.until(
                 city + " to be unsound: " + remedy,
                 PATIENCE,
-                () -> condition(city, "Fenced")
+                () -> running.policies()
+                        .condition(city, "Fenced")
                         .filter(fenced -> fenced.getStatus().equals("False"))
                         .filter(fenced -> fenced.getMessage().contains(remedy))
                         .isPresent());
@@ -41,16 +40,10 @@ record FenceWatch(RunningEstate running) {
     }
 
     boolean is(City city, String type, String status) {
-        return condition(city, type)
+        return running.policies()
+                .condition(city, type)
                 .filter(condition -> condition.getStatus().equals(status))
                 .isPresent();
-    }
-
-    private Optional<Condition> condition(City city, String type) {
-        return running.policies().status(city).stream()
-                .flatMap(status -> status.conditions().stream())
-                .filter(condition -> condition.getType().equals(type))
-                .findFirst();
     }
 
     /** How often a city has announced that it put its guard right. */

@@ -10,6 +10,7 @@ import dev.siaga.lab.Lab;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Receipts;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -49,6 +50,14 @@ public final class Policies {
         } catch (KubernetesClientException unreachable) {
             return Optional.empty();
         }
+    }
+
+    /** The condition of this type in that status. */
+    public Optional<Condition> condition(City city, String type) {
+        return status(city).stream()
+                .flatMap(status -> status.conditions().stream())
+                .filter(condition -> condition.getType().equals(type))
+                .findFirst();
     }
 
     /** Changes the policy alike in every city with power, as GitOps does. Fails when a city's API server refuses it. */

@@ -87,9 +87,10 @@ class NamesakeIT extends FaultScenario {
                 .until(
                         city + " to say " + reason,
                         PATIENCE,
-                        () -> status(city).stream()
-                                .flatMap(status -> status.conditions().stream())
-                                .anyMatch(said -> said.getType().equals("Synchronous")
-                                        && said.getReason().equals(reason)));
+                        () -> running()
+                                .policies()
+                                .condition(city, "Synchronous")
+                                .filter(said -> said.getReason().equals(reason))
+                                .isPresent());
     }
 }

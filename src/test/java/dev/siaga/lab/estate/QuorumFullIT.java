@@ -92,11 +92,12 @@ class QuorumFullIT extends FaultScenario {
                 .until(
                         city + " to say why",
                         PATIENCE,
-                        () -> status(city).stream()
-                                .flatMap(status -> status.conditions().stream())
-                                .anyMatch(condition -> condition.getType().equals("QuorumReachable")
-                                        && condition.getReason().equals("QuorumFull")
-                                        && condition.getMessage().contains("defragment"))));
+                        () -> running()
+                                .policies()
+                                .condition(city, "QuorumReachable")
+                                .filter(said -> said.getReason().equals("QuorumFull")
+                                        && said.getMessage().contains("defragment"))
+                                .isPresent()));
     }
 
     private boolean isRefused() {

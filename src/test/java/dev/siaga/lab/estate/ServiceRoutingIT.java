@@ -278,11 +278,10 @@ class ServiceRoutingIT {
     }
 
     private static String writesOpen(City city) {
-        return running().policies().status(city).stream()
-                .flatMap(status -> status.conditions().stream())
-                .filter(condition -> condition.getType().equals("WritesOpen"))
+        return running()
+                .policies()
+                .condition(city, "WritesOpen")
                 .map(Condition::getStatus)
-                .findFirst()
                 .orElse("");
     }
 }
