@@ -78,6 +78,7 @@ public final class RetriedCall<S> {
     }
 
     private boolean takes(News<S> news) {
+        doubt();
         try {
             SPEAKING.run(news.call());
             took(news);
@@ -89,6 +90,11 @@ public final class RetriedCall<S> {
             LOG.warnf("%s state=%s not told yet: %s", about, news.state(), e);
             return false;
         }
+    }
+
+    /** A call that fails may have arrived all the same: then what was taken before has to be said again. */
+    private synchronized void doubt() {
+        taken = Optional.empty();
     }
 
     private synchronized void took(News<S> news) {

@@ -87,6 +87,20 @@ class RetriedCallTest {
     }
 
     @Test
+    void what_held_before_is_said_again_after_a_call_that_may_have_arrived() {
+        say("calm");
+        awaitHeard("calm");
+
+        insistence.say("SEV2", () -> {
+            heard.add("SEV2");
+            say("calm");
+            throw new IllegalStateException("the answer is lost");
+        });
+
+        awaitHeard("calm", "SEV2", "calm");
+    }
+
+    @Test
     void what_is_given_up_is_said_no_more() throws InterruptedException {
         var asked = new CountDownLatch(1);
         insistence.say("SEV3", () -> {
