@@ -15,11 +15,12 @@ import java.util.regex.Pattern;
 final class SlackMessage {
     private static final int HEADER = 150;
     private static final int TEXT = 3000;
-    /** The longest that becomes of one character by {@link #escaped}. */
+    /** The longest that becomes of one character by {@link #plain}. */
     private static final int ESCAPE = "&amp;".length();
 
-    /** What Mattermost, which reads Markdown, would take for a call to everybody, a link or an image. */
-    private static final Pattern MARKUP = Pattern.compile("@(?=(?i:all|channel|here)\\b)|](?=\\()");
+    /** What a chat would take for a call to everybody or to a group, and Mattermost for a link or an image. */
+    private static final Pattern MARKUP =
+            Pattern.compile("@(?=(?i:all|channel|here|everyone)\\b)|(?<![\\p{L}\\p{N}/])@|](?=\\()");
 
     private static final String NOTHING_TO_SEE = "\u200b";
 
@@ -55,8 +56,8 @@ final class SlackMessage {
     }
 
     private static List<String> pieces(String text) {
-        int most = escaped(text).length() == text.length() ? TEXT : TEXT / ESCAPE;
-        return Shortened.pieces(most, text).stream().map(SlackMessage::escaped).toList();
+        int most = plain(text).length() == text.length() ? TEXT : TEXT / ESCAPE;
+        return Shortened.pieces(most, text).stream().map(SlackMessage::plain).toList();
     }
 
     private static String plain(String text) {

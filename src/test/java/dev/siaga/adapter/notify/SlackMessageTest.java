@@ -40,7 +40,7 @@ class SlackMessageTest {
 
     @Test
     void a_long_report_arrives_whole_whatever_it_is_made_of() {
-        for (String word : List.of("word ", "&&&&&&&&& ", "🚨", "x")) {
+        for (String word : List.of("word ", "&&&&&&&&& ", "🚨", "@here ", "x")) {
             JsonNode message = SlackMessage.of(notice(word.repeat(11_000 / word.length()), List.of()));
 
             fits(message);
@@ -60,6 +60,17 @@ class SlackMessageTest {
         assertTrue(text.startsWith("[SEV2] Declared: orders fail\n"), text);
         assertTrue(text.contains("read https://a.b/c"), text);
         assertFalse(text.contains("@channel") || text.contains("]("), text);
+    }
+
+    /** Slack finds mentions in a block by itself, without any markup around them. */
+    @Test
+    void no_text_calls_a_channel_or_a_group() {
+        JsonNode message =
+                SlackMessage.of(notice("@here, (@dba-oncall) and @everyone: read https://a.b/@c", List.of()));
+
+        assertEquals(
+                "@\u200bhere, (@\u200bdba-oncall) and @\u200beveryone: read https://a.b/@c",
+                texts(message).get(1));
     }
 
     private static int count(String letter, String text) {
