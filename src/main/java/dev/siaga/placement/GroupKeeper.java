@@ -79,7 +79,7 @@ class GroupKeeper {
         Optional<String> budget = holding.flatMap(GroupKeeper::name);
         Placement seen = look.seen();
         Placement placement =
-                expecting(seen.crowded() ? rooms.with(seen, group.pods()) : seen, holding.orElse(List.of()));
+                expecting(group, seen.crowded() ? rooms.with(seen, group.pods()) : seen, holding.orElse(List.of()));
         Optional<Repairs> repairs = Repairs.of(placement, before, now);
         PlacementDecision decision = PlacementDecider.decide(
                 placement,
@@ -150,9 +150,13 @@ class GroupKeeper {
         return evicted ? Optional.of(repairs.evicted(placement, now)) : Optional.empty();
     }
 
-    /** As many Pods as the budget's controller expects: one that isn't made anew yet is missing. */
-    private static Placement expecting(Placement seen, List<PodDisruptionBudget> budgets) {
+    /**
+     * As many Pods as the budget's controller expects: one that isn't made anew yet is missing. Somebody else's budget
+     * may count other Pods too, unless it asks for all labels of the group.
+     */
+    private static Placement expecting(Group group, Placement seen, List<PodDisruptionBudget> budgets) {
         int expected = budgets.stream()
+                .filter(b -> Labels.include(b.getSpec().getSelector().getMatchLabels(), group.selector()))
                 .flatMap(b -> Stream.ofNullable(b.getStatus()))
                 .flatMap(status -> Stream.ofNullable(status.getExpectedPods()))
                 .max(Comparator.naturalOrder())

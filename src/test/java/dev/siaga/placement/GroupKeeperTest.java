@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
@@ -38,6 +39,7 @@ class GroupKeeperTest {
     private static final String EVICTION = "/api/v1/namespaces/shop/pods/db-1/eviction";
     private static final Placed LEADER = new Placed("db-0", Optional.of("a"), Placed.Standing.LEADER);
     private static final Placed STANDBY = new Placed("db-1", Optional.of("a"), Placed.Standing.STANDBY);
+    private static final Map<String, String> MEMBERS = Map.of("app", "spilo", "cluster", "orders");
     private static final Look CROWDED = look(LEADER, STANDBY);
 
     KubernetesMockServer server;
@@ -46,6 +48,7 @@ class GroupKeeperTest {
     private final CityCluster city = new CityCluster();
     private final Refusals refusals = new Refusals(new SimpleMeterRegistry());
     private boolean budgetRefused;
+    private List<PodDisruptionBudget> holding = List.of();
 
     @BeforeEach
     void name() {
@@ -89,10 +92,37 @@ class GroupKeeperTest {
         assertEquals(0, evictions());
     }
 
+    @Test
+    void aMissingPodIsWaitedForButNotThoseOfOthersThatABudgetCountsToo() {
+        server.expect().post().withPath(EVICTION).andReturn(201, "{}").always();
+
+        holding = List.of(expectingThree(MEMBERS));
+        assertEquals("Waiting", follow(CROWDED, CROWDED).reason());
+
+        holding = List.of(expectingThree(Map.of("app", "spilo")));
+        assertEquals("Evicted", follow(CROWDED, CROWDED).reason());
+    }
+
+    private static PodDisruptionBudget expectingThree(Map<String, String> labels) {
+        return new PodDisruptionBudgetBuilder()
+                .withNewMetadata()
+                .withName("theirs")
+                .endMetadata()
+                .withNewSpec()
+                .withNewSelector()
+                .withMatchLabels(labels)
+                .endSelector()
+                .endSpec()
+                .withNewStatus()
+                .withExpectedPods(3)
+                .endStatus()
+                .build();
+    }
+
     private Standing follow(Look... looks) {
         Iterator<Look> next = List.of(looks).iterator();
         Group group = new Group(
-                new EstateKey("shop", "orders"), "members", Map.of(), Optional.of(1), true, List.of(pod("db-1")));
+                new EstateKey("shop", "orders"), "members", MEMBERS, Optional.of(1), true, List.of(pod("db-1")));
         return new GroupKeeper(client, new Budgets(), new RoomyNode(), new Announcer(client), refusals)
                 .follow(city, group, next::next, Optional.of(Repairs.none(NOON.minusSeconds(60))), NOON);
     }
@@ -136,7 +166,7 @@ class GroupKeeperTest {
             if (budgetRefused) {
                 throw new KubernetesClientException("no budgets here", 403, null);
             }
-            return List.of();
+            return holding;
         }
     }
 
