@@ -6,6 +6,7 @@ import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.FirstLook;
 import dev.siaga.operator.AppliedCondition;
+import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.SteadyReconciler;
 import dev.siaga.placement.CityPlacement;
@@ -14,10 +15,13 @@ import dev.siaga.rules.words.City;
 import dev.siaga.traffic.ServiceRouting;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** A city's state is read from what the estate's runtime knows, and written when it says something new; what must not fail together in the own city is kept apart. */
@@ -56,6 +60,11 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
     }
 
     @Override
+    public List<EventSource<?, CityCluster>> prepareEventSources(EventSourceContext<CityCluster> context) {
+        return List.of(new OwnEvents<>(this::forget));
+    }
+
+    @Override
     protected UpdateControl<CityCluster> follow(CityCluster city, Context<CityCluster> context) {
         if (estateOf(city).filter(FirstLook::isAwaited).isPresent()) {
             return UpdateControl.<CityCluster>noUpdate()
@@ -68,7 +77,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     private CityClusterStatus turn(CityCluster city) {
         City name = new City(city.getMetadata().getName());
-        return estateOf(city).map(estate -> seen(city, name, estate)).orElseGet(() -> unlisted(city, name));
+        return estateOf(city).map(estate -> seen(city, name, estate)).orElseGet(() -> unlisted(city));
     }
 
     private Optional<EstateRuntime> estateOf(CityCluster city) {
@@ -86,10 +95,15 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
         return CityStatusFactory.worthWriting(before, now, estates.crowd());
     }
 
-    private CityClusterStatus unlisted(CityCluster city, City name) {
+    private CityClusterStatus unlisted(CityCluster city) {
+        forget(city);
+        return CityStatusFactory.unlisted(city);
+    }
+
+    private void forget(CityCluster city) {
+        City name = new City(city.getMetadata().getName());
         metrics.forget(city.getMetadata().getNamespace(), name);
         costs.forget(city.getMetadata().getNamespace(), name);
-        return CityStatusFactory.unlisted(city);
     }
 
     private CityClusterStatus seen(CityCluster city, City name, EstateRuntime estate) {

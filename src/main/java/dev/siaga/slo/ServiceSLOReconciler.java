@@ -3,6 +3,7 @@ package dev.siaga.slo;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
 import dev.siaga.operator.AppliedCondition;
+import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.SteadyReconciler;
@@ -30,7 +31,7 @@ public class ServiceSLOReconciler extends SteadyReconciler<ServiceSLOStatus, Ser
     private final Recordings recordings;
     private final List<BurnAlarm> alarms;
     private final BlindIncidents blind;
-    private final ServiceSLOEvents events = new ServiceSLOEvents(this::forget);
+    private final OwnEvents<ServiceSLO> events = new OwnEvents<>(this::forget);
 
     ServiceSLOReconciler(
             SloEvaluations evaluations,
@@ -62,6 +63,7 @@ public class ServiceSLOReconciler extends SteadyReconciler<ServiceSLOStatus, Ser
         return switch (SloMapping.map(slo)) {
             case SloMapping.Mapped.Unusable(String message) -> {
                 blind.looksAway(slo, Instant.now());
+                metrics.unusable(slo);
                 yield report(slo, SloStatusFactory.unusable(slo, message));
             }
             case SloMapping.Mapped.Usable wanted -> follow(slo, evaluations.of(slo, wanted));

@@ -124,6 +124,22 @@ class CityCostIT {
         assertTrue(known("bandung").startsWith("True"));
     }
 
+    @Test
+    void a_city_that_is_deleted_leaves_no_series() {
+        soon().until(() -> measured("surabaya"));
+
+        city("surabaya").delete();
+
+        soon().until(() -> !measured("surabaya"));
+    }
+
+    private boolean measured(String city) {
+        return metrics.find("siaga.replication.lag.seconds")
+                        .tags("namespace", sample.namespace(), "city", city)
+                        .gauge()
+                != null;
+    }
+
     /** Two Nodes, a database with a disk, a service, and a load balancer; two jobs scrape what Node a costs. */
     private void opencost() {
         page.set("node_total_hourly_cost{node=\"a\",instance=\"a\"}", 0.5);

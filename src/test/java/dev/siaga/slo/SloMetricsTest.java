@@ -79,6 +79,40 @@ class SloMetricsTest {
                         .toList());
     }
 
+    @Test
+    void what_a_changed_manifest_no_longer_has_leaves_no_series() {
+        Sight burning = sight(new Evaluation.Healthy(List.of()), firing(Urgency.SEV2), Optional.of(14.4));
+        metrics.update(API, burning);
+
+        metrics.update(
+                API,
+                new Sight(
+                        NOW,
+                        burning.assessment(),
+                        burning.alarm(),
+                        Blindness.none(),
+                        Map.of(),
+                        GivenSlo.NO_PERIOD,
+                        List.of(),
+                        Optional.empty()));
+
+        assertEquals(List.of(), List.copyOf(registry.find("siaga.slo.burn.rate").gauges()));
+        assertEquals(2, value("siaga.slo.severity"));
+    }
+
+    @Test
+    void a_manifest_that_cannot_be_worked_with_is_blind_and_keeps_only_its_alarm() {
+        Sight burning = sight(new Evaluation.Healthy(List.of()), firing(Urgency.SEV2), Optional.of(14.4));
+        metrics.update(API, burning);
+
+        metrics.unusable(GivenSlo.with(SloStatusFactory.of(API, burning, Optional.empty())));
+
+        assertEquals(0, value("siaga.slo.evaluated"));
+        assertEquals(1, value("siaga.slo.blind"));
+        assertEquals(2, value("siaga.slo.severity"));
+        assertEquals(3, registry.getMeters().size());
+    }
+
     private double value(String name) {
         return registry.get(name).gauge().value();
     }
