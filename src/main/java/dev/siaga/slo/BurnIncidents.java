@@ -88,7 +88,8 @@ class BurnIncidents implements BurnAlarm {
                         sight.pool().map(pool -> pool.burning(firing.tier())).orElse(List.of(city.name())),
                         List.of(service),
                         List.of()),
-                firing.since());
+                // Not since when the alarm stands: a tier that only reports may have fired for days.
+                sight.at());
         Cause timed = cause.within(firing.times().respond(), firing.times().resolve());
         return SloMapping.global(slo) ? timed.sharedByAll() : timed;
     }

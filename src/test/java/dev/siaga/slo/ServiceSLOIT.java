@@ -75,6 +75,39 @@ class ServiceSLOIT extends MeasuredService {
     }
 
     @Test
+    void a_release_that_has_no_counter_of_good_requests_calls_for_somebody() {
+        traffic.start();
+        awaitSamples();
+        // So many that half of the long window has failed only when the short one has no good ones any more.
+        traffic.succeed(1000);
+        AppliedSlo.soon().until(() -> prometheus.ask(traffic.good()) >= 1000);
+        slo.apply(AppliedSlo.ratio(traffic.good(), traffic.total()).replace("{bad:", "{good:"));
+        slo.awaitConditions("Evaluated True", "Burning False");
+
+        traffic.failFromTheStart();
+
+        slo.awaitTold("slo/jakarta/api SEV2");
+    }
+
+    @Test
+    void an_incident_begins_when_its_tier_fires_and_not_with_a_report_before() {
+        traffic.start();
+        traffic.failing(0.2);
+        slo.apply(ratio().replace(
+                        "tiers: [",
+                        "tiers: [{name: low, severity: Report, burnRate: 1, longWindow: 30s, shortWindow: 5s}, "));
+        AppliedSlo.soon()
+                .untilAsserted(() -> assertEquals("low", slo.status().firing().tier()));
+        Instant reported = Instant.parse(slo.status().firing().since());
+
+        traffic.failing(1);
+
+        slo.awaitTold("slo/jakarta/api SEV2");
+        Instant declared = Instant.parse(slo.incidents().getFirst().declared().at());
+        assertTrue(declared.isAfter(reported), declared + " is no later than " + reported);
+    }
+
+    @Test
     void counters_that_start_again_are_no_errors() {
         traffic.start();
         slo.apply(ratio());

@@ -36,6 +36,21 @@ final class Traffic implements AutoCloseable {
         failing = share;
     }
 
+    /** So many more requests succeed, at once. */
+    void succeed(int requests) {
+        page.add(series(200), requests);
+    }
+
+    /** As after a release that has never served a request: every one fails, and nothing counts good ones. */
+    synchronized void failFromTheStart() {
+        failing = 1;
+        page.remove(series(200));
+    }
+
+    String good() {
+        return series(200);
+    }
+
     String bad() {
         return "requests_total{service=\"%s\",code=~\"5..\"}".formatted(service);
     }
@@ -48,9 +63,11 @@ final class Traffic implements AutoCloseable {
         return "requests_total{service=\"%s\",code=\"%d\"}".formatted(service, code);
     }
 
-    private void request() {
+    private synchronized void request() {
         double bad = failing;
-        page.add(series(200), REQUESTS * (1 - bad));
+        if (bad < 1) {
+            page.add(series(200), REQUESTS * (1 - bad));
+        }
         page.add(series(500), REQUESTS * bad);
     }
 

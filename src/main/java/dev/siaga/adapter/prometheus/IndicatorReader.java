@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 @Singleton
 public class IndicatorReader {
     private static final int BOUNDARIES_NAMED = 30;
+    private static final Duration GOOD_BEFORE = Duration.ofDays(1);
 
     private final PrometheusClient client;
 
@@ -41,11 +42,7 @@ public class IndicatorReader {
         Duration window = Duration.between(from, to);
         return switch (indicator) {
             case BadOfTotal(String bad, String total) -> bad(access, bad, total, window, to);
-            case GoodOfTotal(String good, String total) ->
-                good(
-                        ask(access, PromQl.increase(total, window), to),
-                        ask(access, PromQl.increase(good, window), to),
-                        "nothing of " + good + " in the window, while there is of " + total);
+            case GoodOfTotal(String good, String total) -> good(access, good, total, window, to);
             case Probe(String selector) ->
                 good(
                         ask(access, PromQl.samples(selector, window), to),
@@ -102,6 +99,24 @@ public class IndicatorReader {
                         failed -> measured(new Counts(Math.max(0, failed), counted), to, all, some),
                         () -> measured(new Counts(0, counted), to, all, some),
                         lost -> lost(lost, all, some)));
+    }
+
+    /**
+     * Instances that have failed from their start have no counter of good events. A selector that is misspelt gives the
+     * same answer, but it has never matched.
+     */
+    private Reading<Counts> good(PrometheusAccess access, String good, String total, Duration window, Instant to) {
+        Figure all = ask(access, PromQl.increase(total, window), to);
+        Figure some = ask(access, PromQl.increase(good, window), to);
+        String absent = "nothing of " + good + " in the window, while there is of " + total;
+        if (some.state() != Figure.State.ABSENT || all.value() <= 0) {
+            return good(all, some, absent);
+        }
+        Figure earlier = ask(access, PromQl.increase(good, window.plus(GOOD_BEFORE)), to);
+        return earlier.match(
+                _ -> measured(Counts.ofGood(0, all.value()), to, all, some),
+                () -> senseless(absent, all, some),
+                lost -> lost(lost, all, some));
     }
 
     private Reading<Counts> good(Figure all, Figure some, String absent) {

@@ -42,6 +42,10 @@ public final class MetricsPage implements AutoCloseable {
         series.merge(name, value, Double::sum);
     }
 
+    public void remove(String name) {
+        series.remove(name);
+    }
+
     /** As after a restart of the service: every counter begins at zero again. */
     public void restart() {
         series.replaceAll((_, _) -> 0.0);
