@@ -417,7 +417,8 @@ spec:
                 type: "object"
               reopenings:
                 description: "Each time it came back: who says so, when, and why.\
-                  \ Earlier steps with earlier times no longer count."
+                  \ Earlier steps with earlier times no longer count. When there are\
+                  \ 20, replace the last one."
                 items:
                   properties:
                     at:
@@ -606,9 +607,11 @@ spec:
             - message: "mitigation skips a state: fill in acknowledged first"
               rule: "!has(self.mitigation) || has(self.acknowledged)"
             - message: "resolution skips a state: fill in mitigation first"
-              rule: "!has(self.resolution) || has(self.mitigation) || has(self.calmSince)"
+              rule: "!has(self.resolution) || has(self.mitigation) || has(self.calmSince)\
+                \ || has(self.reopenings)"
             - message: "closed skips a state: fill in resolution first"
-              rule: "!has(self.closed) || has(self.resolution) || has(self.calmSince)"
+              rule: "!has(self.closed) || has(self.resolution) || has(self.calmSince)\
+                \ || has(self.reopenings)"
             - message: "acknowledged.at lies before declared.at: write when it happened"
               rule: "!has(self.acknowledged) || timestamp(self.acknowledged.at) >=\
                 \ timestamp(self.declared.at)"
@@ -840,7 +843,7 @@ spec:
                 maxItems: 20
                 type: "array"
               reopenings:
-                description: "How many of spec.reopenings were honoured."
+                description: "How many reopenings were dealt with."
                 type: "integer"
               severity:
                 description: "The severity that holds: the spec's, or what being overdue\

@@ -10,6 +10,7 @@ import dev.siaga.rules.failover.Move;
 import dev.siaga.rules.incident.Phase;
 import dev.siaga.rules.incident.ResponseTimes;
 import dev.siaga.rules.incident.Situation;
+import dev.siaga.rules.incident.Timeline;
 import dev.siaga.rules.page.BudgetLine;
 import dev.siaga.rules.page.CourseLeg;
 import dev.siaga.rules.page.IncidentLine;
@@ -20,9 +21,12 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /** Resources and documents as lines of the page. */
 final class Lines {
@@ -43,17 +47,32 @@ final class Lines {
         Severity severity =
                 status.map(IncidentStatus::severity).map(Severity::valueOf).orElse(named);
         ResponseTimes times = times(spec, named, severity);
+        Instant opened = Instant.parse(
+                status.map(IncidentStatus::openedAt).orElse(spec.declared().at()));
+        Duration milder = status.flatMap(Lines::gotWorse)
+                .filter(opened::isBefore)
+                .map(at -> Duration.between(opened, at))
+                .orElse(Duration.ZERO);
         return Optional.of(new IncidentLine(
                 incident.getMetadata().getName(),
                 spec.title(),
                 severity.name(),
                 phase.word(),
                 spec.declared().by(),
-                Instant.parse(status.map(IncidentStatus::openedAt)
-                        .orElse(spec.declared().at())),
-                times.respond(),
-                times.resolve(),
+                opened,
+                milder.plus(times.respond()),
+                milder.plus(times.resolve()),
                 !phase.awaitsAnswer()));
+    }
+
+    /** When it was given the worst severity that it has had, if it still has that: the times count from there. */
+    private static Optional<Instant> gotWorse(IncidentStatus status) {
+        return Stream.ofNullable(status.timeline())
+                .flatMap(List::stream)
+                .filter(entry -> entry.kind().equals(Timeline.Kind.SEVERITY_CHANGED.word()))
+                .map(entry -> Instant.parse(entry.at()))
+                .max(Comparator.naturalOrder())
+                .filter(_ -> Objects.equals(status.namedSeverity(), status.worstSeverity()));
     }
 
     /** What was agreed for the severity that was named; once it is raised, what holds for the higher one. */

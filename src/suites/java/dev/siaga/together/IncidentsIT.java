@@ -9,6 +9,7 @@ import org.junit.platform.suite.api.Suite;
         names = {
             "dev.siaga.incident.IncidentIT",
             "dev.siaga.incident.PagesIT",
+            "dev.siaga.incident.ReturningCauseIT",
             "dev.siaga.incident.mirror.IncidentMirrorIT",
             "dev.siaga.incident.FailoverIncidentIT",
             "dev.siaga.incident.RestoredIncidentIT",

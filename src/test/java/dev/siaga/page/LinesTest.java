@@ -49,6 +49,17 @@ class LinesTest {
     }
 
     @Test
+    void the_times_of_a_ticket_that_got_worse_count_from_then() {
+        IncidentLine line = Lines.incident(incident("severity: SEV2", """
+                status:
+                  {phase: Declared, severity: SEV2, namedSeverity: SEV2, worstSeverity: SEV2, openedAt: "2026-11-20T12:00:00Z",
+                   timeline: [{number: 2, kind: SeverityChanged, at: "2026-11-20T22:00:00Z"}]}""")).orElseThrow();
+
+        assertEquals(Instant.parse("2026-11-20T22:03:00Z"), line.answerDue());
+        assertEquals(Instant.parse("2026-11-20T22:15:00Z"), line.resolveDue());
+    }
+
+    @Test
     void one_that_is_resolved_is_not_shown() {
         assertEquals(Optional.empty(), Lines.incident(incident("severity: SEV2", "status: {phase: Resolved}")));
         assertEquals(

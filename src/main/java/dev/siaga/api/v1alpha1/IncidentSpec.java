@@ -16,10 +16,10 @@ import java.util.List;
         value = "!has(self.mitigation) || has(self.acknowledged)",
         message = "mitigation skips a state: fill in acknowledged first")
 @ValidationRule(
-        value = "!has(self.resolution) || has(self.mitigation) || has(self.calmSince)",
+        value = "!has(self.resolution) || has(self.mitigation) || has(self.calmSince) || has(self.reopenings)",
         message = "resolution skips a state: fill in mitigation first")
 @ValidationRule(
-        value = "!has(self.closed) || has(self.resolution) || has(self.calmSince)",
+        value = "!has(self.closed) || has(self.resolution) || has(self.calmSince) || has(self.reopenings)",
         message = "closed skips a state: fill in resolution first")
 @ValidationRule(
         value = "!has(self.acknowledged) || timestamp(self.acknowledged.at) >= timestamp(self.declared.at)",
@@ -166,7 +166,7 @@ public record IncidentSpec(
 
         @Size(max = 20)
         @JsonPropertyDescription(
-                "Each time it came back: who says so, when, and why. Earlier steps with earlier times no longer count.")
+                "Each time it came back: who says so, when, and why. Earlier steps with earlier times no longer count. When there are 20, replace the last one.")
         List<IncidentDeed> reopenings,
 
         @Size(min = 1, max = 253)

@@ -35,7 +35,7 @@ public record IncidentStatus(
         @JsonPropertyDescription("How often the next contact was told because nobody acknowledged.")
         Integer escalations,
 
-        @JsonPropertyDescription("How many of spec.reopenings were honoured.")
+        @JsonPropertyDescription("How many reopenings were dealt with.")
         Integer reopenings,
 
         @JsonPropertyDescription("How many of spec.updates were told.")

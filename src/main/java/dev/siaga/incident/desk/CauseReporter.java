@@ -44,8 +44,9 @@ public class CauseReporter {
 
     /** The cause is seen; the desk is told when it wasn't before, or was of another severity. */
     public void declare(String namespace, Cause cause) {
+        Cause compared = compared(namespace, cause);
         say(namespace, cause.key(), new Seen(Optional.of(cause.severity()), true), () -> {
-            Declaring became = desk.declare(namespace, cause);
+            Declaring became = desk.declare(namespace, compared);
             names.put(new Matter(namespace, cause.key()), became.name());
             LOG.infof("namespace=%s cause=%s incident=%s", namespace, cause.key(), became);
         });
@@ -63,9 +64,10 @@ public class CauseReporter {
 
     /** The cause is seen, and is another city's to declare: no more is done than to keep up to date what lies open here. */
     public void follow(String namespace, Cause cause) {
+        Cause compared = compared(namespace, cause);
         say(namespace, cause.key(), new Seen(Optional.of(cause.severity()), false), () -> {
             if (desk.isOpen(namespace, cause.key())) {
-                desk.declare(namespace, cause);
+                desk.declare(namespace, compared);
             }
         });
     }
@@ -111,6 +113,15 @@ public class CauseReporter {
         names.remove(matter);
         Optional.ofNullable(matters.remove(matter)).ifPresent(RetriedCall::giveUp);
         Optional.ofNullable(observations.remove(matter)).ifPresent(RetriedCall::giveUp);
+    }
+
+    /** With what this replica saw of it last. After a start that is nothing, and the cause may merely go on. */
+    private Cause compared(String namespace, Cause cause) {
+        return of(namespace, cause.key())
+                .latest()
+                .map(Seen::severity)
+                .map(cause::after)
+                .orElse(cause);
     }
 
     private void say(String namespace, String cause, Seen seen, Runnable call) {

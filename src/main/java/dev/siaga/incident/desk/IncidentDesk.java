@@ -13,7 +13,9 @@ import dev.siaga.incident.resource.DeclaredBefore;
 import dev.siaga.operator.NotYet;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Declaring;
+import dev.siaga.rules.incident.Reopenings;
 import dev.siaga.rules.incident.Stamp;
+import dev.siaga.rules.words.Severity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -37,7 +39,6 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @Singleton
 public class IncidentDesk {
     public static final String CAUSE_LABEL = "siaga.dev/cause";
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final int MOST_OBSERVATIONS = 50;
     private static final int LONGEST_OBSERVATION = 500;
     private static final int LONGEST_TITLE = 200;
@@ -68,11 +69,14 @@ public class IncidentDesk {
             case Declaring.Leave leave -> leave;
             case Declaring.Open open -> create(namespace, cause, open);
             case Declaring.Raise raise -> {
-                new SpecPatch()
-                        .set("severity", raise.to().name())
-                        .timed(DeclaredBefore.named(had, raise.name()).getSpec(), cause)
+                seenAgain(DeclaredBefore.named(had, raise.name()).getSpec(), cause, raise.to())
                         .send(resource(namespace, raise.name()));
                 yield raise;
+            }
+            case Declaring.Resume resume -> {
+                seenAgain(DeclaredBefore.named(had, resume.name()).getSpec(), cause, resume.severity())
+                        .send(resource(namespace, resume.name()));
+                yield resume;
             }
             case Declaring.Reopen reopen -> {
                 reopened(DeclaredBefore.named(had, reopen.name()).getSpec(), cause, reopen, now)
@@ -230,10 +234,19 @@ public class IncidentDesk {
     }
 
     private static SpecPatch reopened(IncidentSpec spec, Cause cause, Declaring.Reopen reopen, Instant now) {
-        SpecPatch patch = new SpecPatch()
-                .set("severity", reopen.severity().name())
-                .append("reopenings", spec.reopenings(), now, "it is back: " + shortened(cause.title(), LONGEST_TITLE))
-                .remove("calmSince", spec.calmSince());
-        return reopen.severity() == cause.severity() ? patch.timed(spec, cause) : patch;
+        SpecPatch patch = seenAgain(spec, cause, reopen.severity());
+        String text = "it is back: " + shortened(cause.title(), LONGEST_TITLE);
+        return spec.reopenings() != null && spec.reopenings().size() >= Reopenings.MOST
+                ? patch.replaceLast("reopenings", spec.reopenings(), now, text)
+                : patch.append("reopenings", spec.reopenings(), now, text);
+    }
+
+    private static SpecPatch seenAgain(IncidentSpec spec, Cause cause, Severity severity) {
+        SpecPatch patch = new SpecPatch().set("severity", severity.name()).remove("calmSince", spec.calmSince());
+        // The API server takes nothing that is closed and lacks the postmortem that its severity needs.
+        if (severity.needsPostmortem() && !Severity.valueOf(spec.severity()).needsPostmortem()) {
+            patch.remove("closed", spec.closed());
+        }
+        return severity == cause.severity() ? patch.timed(spec, cause) : patch;
     }
 }

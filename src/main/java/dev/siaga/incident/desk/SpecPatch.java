@@ -37,7 +37,7 @@ final class SpecPatch {
     }
 
     /** To remove what isn't there would be refused. */
-    SpecPatch remove(String field, String before) {
+    SpecPatch remove(String field, Object before) {
         if (before != null) {
             step("remove", "/spec/" + field);
         }
@@ -48,11 +48,15 @@ final class SpecPatch {
         if (before == null) {
             step("add", "/spec/" + field).putArray("value");
         }
-        step("add", "/spec/%s/-".formatted(field))
-                .putObject("value")
-                .put("by", Stamp.SIAGA)
-                .put("at", at.toString())
-                .put("text", text);
+        return deed(step("add", "/spec/%s/-".formatted(field)), at, text);
+    }
+
+    SpecPatch replaceLast(String field, List<IncidentDeed> before, Instant at, String text) {
+        return deed(step("replace", "/spec/%s/%d".formatted(field, before.size() - 1)), at, text);
+    }
+
+    private SpecPatch deed(ObjectNode step, Instant at, String text) {
+        step.putObject("value").put("by", Stamp.SIAGA).put("at", at.toString()).put("text", text);
         return this;
     }
 

@@ -38,7 +38,7 @@ public class PagerAnswers {
                 && subject.course().phase().awaitsAnswer()) {
             outbox.hearers().stream()
                     .filter(hearer -> hearer.concerned() && who.answering().contains(hearer.sink()))
-                    .forEach(hearer -> ask(subject, hearer, who, now));
+                    .forEach(hearer -> ask(subject, hearer.inOpening(subject.course()), who, now));
         }
     }
 

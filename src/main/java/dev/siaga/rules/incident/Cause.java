@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param resolveWithin within which time it is to be resolved, likewise
  * @param trace the id of the trace that shows how it came about, where there is one
  * @param shared whether every city sees it: then the first to declare it does so for all
+ * @param anew whether it was calm, or milder, when it was seen last: then it doesn't merely go on
  */
 public record Cause(
         String key,
@@ -27,7 +28,8 @@ public record Cause(
         Optional<Duration> respondWithin,
         Optional<Duration> resolveWithin,
         Optional<String> trace,
-        boolean shared) {
+        boolean shared,
+        boolean anew) {
     private static final int LONGEST = 40;
 
     /** With the times of the response table. */
@@ -50,24 +52,66 @@ public record Cause(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false);
     }
 
     /** The same with times of its own; where one is empty the table holds. */
     public Cause within(Optional<Duration> respond, Optional<Duration> resolve) {
-        return new Cause(key, title, summary, severity, situation, affected, seen, respond, resolve, trace, shared);
+        return new Cause(
+                key, title, summary, severity, situation, affected, seen, respond, resolve, trace, shared, anew);
     }
 
     /** The same, with the trace that shows how it came about. */
     public Cause traced(Optional<String> id) {
         return new Cause(
-                key, title, summary, severity, situation, affected, seen, respondWithin, resolveWithin, id, shared);
+                key,
+                title,
+                summary,
+                severity,
+                situation,
+                affected,
+                seen,
+                respondWithin,
+                resolveWithin,
+                id,
+                shared,
+                anew);
     }
 
     /** The same, as every city sees it. */
     public Cause sharedByAll() {
         return new Cause(
-                key, title, summary, severity, situation, affected, seen, respondWithin, resolveWithin, trace, true);
+                key,
+                title,
+                summary,
+                severity,
+                situation,
+                affected,
+                seen,
+                respondWithin,
+                resolveWithin,
+                trace,
+                true,
+                anew);
+    }
+
+    /** The same, after it was seen with this severity, or calm. */
+    public Cause after(Optional<Severity> before) {
+        boolean worse = before.map(severity::worseThan).orElse(true);
+        return new Cause(
+                key,
+                title,
+                summary,
+                severity,
+                situation,
+                affected,
+                seen,
+                respondWithin,
+                resolveWithin,
+                trace,
+                shared,
+                worse);
     }
 
     /** The name of this cause's nth incident; names of different causes differ. */

@@ -127,9 +127,15 @@ public record Course(
                     d.enter(new Step(a.to(), a.stamp()));
                     d.tell(a.stamp(), Kind.of(a.to()), a.text());
                 });
+            case IncidentDecision.PassReopening _ -> with(d -> d.reopenings++);
             case IncidentDecision.Rate r ->
                 with(d -> {
                     d.rate(r.to(), raisedTo);
+                    // A worse severity has shorter times. Counted from the opening they might be over at once.
+                    if (phase().unresolved() && r.to().worseThan(effective())) {
+                        d.fire(Timer.RESPOND, now);
+                        d.fire(Timer.RESOLVE, now);
+                    }
                     d.tell(siaga(now), Kind.SEVERITY_CHANGED, r.text());
                 });
             case IncidentDecision.Raise r ->

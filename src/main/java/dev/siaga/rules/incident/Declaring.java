@@ -20,7 +20,10 @@ public sealed interface Declaring {
     /** It is open, and was declared milder than the cause is now. */
     record Raise(String name, Severity to) implements Declaring {}
 
-    /** It was over not long ago. */
+    /** It is open, and was told that the cause is calm: that holds no longer. */
+    record Resume(String name, Severity severity) implements Declaring {}
+
+    /** It was mitigated, or over not long ago. */
     record Reopen(String name, Severity severity) implements Declaring {}
 
     /**
@@ -51,16 +54,18 @@ public sealed interface Declaring {
         boolean over = !k.phase().unresolved();
         boolean recent = now.isBefore(k.since().plus(reopenWithin));
         if (k.phase() == Phase.MERGED) {
-            return recent ? new Leave(k.name()) : next;
+            return recent && !cause.anew() ? new Leave(k.name()) : next;
         }
         if (over && !recent) {
             return next;
         }
-        if ((over || k.phase() == Phase.MITIGATED) && k.calm()) {
+        // Humans often resolve before the measurement is calm. Then only the cause knows that it came back.
+        if ((over || k.phase() == Phase.MITIGATED) && (k.calm() || cause.anew())) {
             return new Reopen(k.name(), cause.severity().worse(k.severity()));
         }
-        return cause.severity().worseThan(k.severity()) && !over
-                ? new Raise(k.name(), cause.severity())
-                : new Leave(k.name());
+        if (cause.severity().worseThan(k.severity()) && !over) {
+            return new Raise(k.name(), cause.severity());
+        }
+        return k.calm() ? new Resume(k.name(), k.severity()) : new Leave(k.name());
     }
 }

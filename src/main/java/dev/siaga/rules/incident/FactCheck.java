@@ -35,14 +35,7 @@ public final class FactCheck {
                     "PostmortemIncomplete",
                     "closing waits for the postmortem: fill in " + String.join(", ", facts.missingForClosing())));
         }
-        if (facts.reopenings().size() > course.reopenings()
-                && !course.phase().next().contains(Phase.REOPENED)) {
-            problems.add(new Problem(
-                    "spec.reopenings",
-                    "NotReopenable",
-                    "an incident that is %s can't be reopened: remove the last entry"
-                            .formatted(course.phase().word())));
-        }
+        Reopenings.problem(facts, course).ifPresent(problems::add);
         if (facts.mergedInto().filter(facts.name()::equals).isPresent()) {
             problems.add(new Problem(
                     "spec.mergedInto", "MergedIntoItself", "name the incident that goes on instead of this one"));
@@ -76,7 +69,7 @@ public final class FactCheck {
             return Optional.of(new Problem(
                     field + ".at",
                     "TimeBeforeDeclaration",
-                    "%s lies before spec.declared.at, %s: write when it happened, or correct the declaration"
+                    "%s lies before spec.declared.at, %s: write when it happened"
                             .formatted(stamp.at(), facts.declared().at())));
         }
         return Optional.empty();

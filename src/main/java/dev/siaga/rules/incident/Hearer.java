@@ -35,6 +35,13 @@ public record Hearer(String sink, Optional<Severity> severity, List<Integer> pag
         return severity.isPresent();
     }
 
+    /** Without the pages of earlier openings: who answered one of those hasn't answered this one. */
+    public Hearer inOpening(Course course) {
+        int opening = course.timeline().opening();
+        return new Hearer(
+                sink, severity, pages.stream().filter(page -> page >= opening).toList());
+    }
+
     Hearer told(Purpose purpose, int entry, Severity now) {
         return switch (purpose) {
             case NEWS -> new Hearer(sink, Optional.of(now), pages);

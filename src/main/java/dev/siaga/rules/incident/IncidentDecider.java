@@ -51,7 +51,7 @@ public final class IncidentDecider {
                 .or(() -> rated(f, c))
                 .or(() -> leveled(f, c))
                 .or(() -> merged(f, c, now))
-                .or(() -> reopened(f, c, now))
+                .or(() -> Reopenings.decide(f, c, now))
                 .or(() -> tidings(f, c, now))
                 .or(() -> human(f, c, now))
                 .or(() -> calmed(f, c, now))
@@ -88,15 +88,6 @@ public final class IncidentDecider {
                 .filter(_ -> f.mergeable() && c.phase().next().contains(Phase.MERGED))
                 .map(other ->
                         new Advance(Phase.MERGED, new Stamp(Stamp.SIAGA, now), "%s goes on instead".formatted(other)));
-    }
-
-    private static Optional<IncidentDecision> reopened(Facts f, Course c, Instant now) {
-        return f.reopenings().stream()
-                .skip(c.reopenings())
-                .findFirst()
-                .filter(_ -> c.phase().next().contains(Phase.REOPENED))
-                .filter(deed -> FactCheck.counts(deed.stamp(), c, now))
-                .map(deed -> new Advance(Phase.REOPENED, deed.stamp(), deed.text()));
     }
 
     private static Optional<IncidentDecision> tidings(Facts f, Course c, Instant now) {
@@ -165,19 +156,10 @@ public final class IncidentDecider {
                             later(since.get(), c.steps().getLast().stamp().at())),
                     "the measurement is calm"));
         }
-        return settles(f, c)
+        return Timers.settles(f, c)
                 .filter(at -> !now.isBefore(at))
                 .map(at -> new Advance(
                         Phase.RESOLVED, new Stamp(Stamp.SIAGA, at), "calm for %s".formatted(Span.of(f.settle()))));
-    }
-
-    /** When a calm incident that may resolve itself does. */
-    private static Optional<Instant> settles(Facts f, Course c) {
-        return f.calmSince()
-                .filter(at -> !at.isBefore(c.openedAt()))
-                .filter(_ -> c.phase() == Phase.MITIGATED && !c.effective().resolvedByHumanOnly())
-                .map(at ->
-                        later(at.plus(f.settle()), c.steps().getLast().stamp().at()));
     }
 
     private static IncidentDecision timed(Facts f, Course c, Instant now) {
@@ -189,7 +171,8 @@ public final class IncidentDecider {
         Stream<Instant> ahead = Stream.concat(
                 dues.stream().map(Timers.Due::at),
                 Stream.concat(
-                        settles(f, c).stream(), c.phase().ended() ? Stream.of(kept(c)) : Stream.<Instant>empty()));
+                        Timers.settles(f, c).stream(),
+                        c.phase().ended() ? Stream.of(kept(c)) : Stream.<Instant>empty()));
         return new Stay(ahead.min(Comparator.naturalOrder()).orElse(now.plus(Duration.ofHours(1))));
     }
 

@@ -12,6 +12,9 @@ public sealed interface IncidentDecision {
 
     record Advance(Phase to, Stamp stamp, String text) implements IncidentDecision {}
 
+    /** The next reopening has a time that can't be, and a later one waits behind it. */
+    record PassReopening() implements IncidentDecision {}
+
     /** The facts name another severity than before. */
     record Rate(Severity to, String text) implements IncidentDecision {}
 

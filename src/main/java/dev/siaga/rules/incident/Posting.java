@@ -16,6 +16,7 @@ import java.util.Set;
  *
  * <ul>
  *   <li>who is to answer and wasn't called yet, as long as nobody has answered;
+ *   <li>who is to answer a reopening, also when an earlier opening called it;
  *   <li>the contact whose turn it is in an escalation, also when it was called before;
  *   <li>everybody who is responsible for a severity that is worse than the one before, also after an acknowledgement.
  * </ul>
@@ -80,7 +81,12 @@ public final class Posting {
         if (!phase.unresolved()) {
             return Purpose.END;
         }
-        boolean calls = turn || worse && entry.kind().rates() || phase.awaitsAnswer() && !hearer.concerned();
-        return calls && called.add(hearer.sink()) ? Purpose.PAGE : Purpose.NEWS;
+        boolean calls = turn
+                || entry.kind() == Kind.REOPENED
+                || worse && entry.kind().rates()
+                || phase.awaitsAnswer() && !hearer.concerned();
+        return calls && entry.number() >= course.timeline().opening() && called.add(hearer.sink())
+                ? Purpose.PAGE
+                : Purpose.NEWS;
     }
 }

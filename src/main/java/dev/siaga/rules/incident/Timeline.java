@@ -82,6 +82,15 @@ public record Timeline(List<Entry> entries, int dropped) {
         return with((last() / THOUSAND + 1) * THOUSAND, at, Stamp.SIAGA, Kind.ADOPTED, text);
     }
 
+    /** The number of the entry with which the present opening began. */
+    int opening() {
+        return entries.stream()
+                .filter(entry -> entry.kind() == Kind.REOPENED)
+                .mapToInt(Entry::number)
+                .max()
+                .orElse(Hearer.DECLARATION);
+    }
+
     private int last() {
         return entries.stream().mapToInt(Entry::number).max().orElse(0);
     }

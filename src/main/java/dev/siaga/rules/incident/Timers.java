@@ -29,7 +29,8 @@ final class Timers {
         if (c.phase().awaitsAnswer()) {
             dues.add(new Due(c.since(Timer.RESPOND).plus(times.respond()), Timer.RESPOND));
         }
-        if (c.phase().unresolved()) {
+        // What is about to resolve itself isn't raised: that would wake people for something that is over.
+        if (c.phase().unresolved() && settles(f, c).isEmpty()) {
             dues.add(new Due(c.since(Timer.RESOLVE).plus(times.resolve()), Timer.RESOLVE));
         }
         if (c.phase() == Phase.ACKNOWLEDGED || c.phase() == Phase.MITIGATED) {
@@ -42,6 +43,16 @@ final class Timers {
             followUpDue(f, c).ifPresent(at -> dues.add(new Due(at, Timer.FOLLOW_UP)));
         }
         return dues;
+    }
+
+    /** When a calm incident that may resolve itself does. */
+    static Optional<Instant> settles(Facts f, Course c) {
+        Instant mitigated = c.steps().getLast().stamp().at();
+        return f.calmSince()
+                .filter(at -> !at.isBefore(c.openedAt()))
+                .filter(_ -> c.phase() == Phase.MITIGATED && !c.effective().resolvedByHumanOnly())
+                .map(at -> at.plus(f.settle()))
+                .map(at -> at.isAfter(mitigated) ? at : mitigated);
     }
 
     static IncidentDecision decision(Timer timer, Facts f, Course c, Instant now) {
@@ -58,7 +69,11 @@ final class Timers {
                         "stakeholders are owed an update every %s: add one to spec.updates"
                                 .formatted(Span.of(c.effective().updateEvery())));
             case POSTMORTEM ->
-                new Remind(timer, "the postmortem is overdue; missing: " + String.join(", ", f.missingForClosing()));
+                new Remind(
+                        timer,
+                        f.missingForClosing().isEmpty()
+                                ? "the postmortem is complete: close the incident"
+                                : "the postmortem is overdue; missing: " + String.join(", ", f.missingForClosing()));
             case FOLLOW_UP -> new Remind(timer, "overdue follow-up actions: " + overdueActions(f, now));
         };
     }

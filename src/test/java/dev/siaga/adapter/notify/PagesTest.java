@@ -143,6 +143,33 @@ class PagesTest {
     }
 
     @Test
+    void what_comes_back_after_a_mitigation_calls_again_and_only_that_call_can_be_answered() {
+        GivenIncident given = GivenIncident.of(Severity.SEV2).within(LONG, LONG);
+        called(TWO_IN_TURN, given, 0);
+        called(TWO_IN_TURN, given.acknowledged(1).mitigated(2), 2);
+
+        assertEquals(List.of("first"), called(TWO_IN_TURN, given.reopened(9), 9));
+
+        assertEquals(1, pager.ringing());
+        assertEquals(List.of(1, 4), outbox.hearer("first").pages());
+        assertEquals(List.of(4), outbox.hearer("first").inOpening(course).pages());
+        called(TWO_IN_TURN, given.acknowledged(10).mitigated(11).resolved(12), 12);
+        assertEquals(0, pager.open());
+    }
+
+    @Test
+    void what_comes_back_worse_calls_once_and_that_call_can_be_answered() {
+        GivenIncident given = GivenIncident.of(Severity.SEV3).within(LONG, LONG);
+        called(BY_SEVERITY, given.acknowledged(1).mitigated(2), 2);
+
+        assertEquals(
+                List.of("night"),
+                called(BY_SEVERITY, given.severity(Severity.SEV2).reopened(9), 9));
+
+        assertEquals(1, outbox.hearer("night").inOpening(course).pages().size());
+    }
+
+    @Test
     void a_severity_that_is_corrected_after_the_end_calls_nobody() {
         GivenIncident given = GivenIncident.of(Severity.SEV3).within(LONG, LONG);
         called(BY_SEVERITY, given.acknowledged(1).mitigated(2).resolved(3), 3);

@@ -60,6 +60,31 @@ class DeclaringTest {
                 decide(Severity.SEV2, List.of(known(phase, true, 60))));
     }
 
+    @ParameterizedTest
+    @CsvSource({"MITIGATED", "POSTMORTEM_PENDING", "CLOSED"})
+    void a_cause_that_returns_or_gets_worse_reopens_what_humans_ended_before_it_was_calm(Phase phase) {
+        List<Known> had = List.of(known(phase, false, 30));
+        var reopen = new Declaring.Reopen(NAME, Severity.SEV2);
+
+        assertEquals(reopen, decide(cause(Severity.SEV2).after(Optional.empty()), had));
+        assertEquals(reopen, decide(cause(Severity.SEV2).after(Optional.of(Severity.SEV4)), had));
+        assertEquals(new Declaring.Leave(NAME), decide(cause(Severity.SEV4).after(Optional.of(Severity.SEV2)), had));
+        assertEquals(new Declaring.Leave(NAME), decide(cause(Severity.SEV2).after(Optional.of(Severity.SEV2)), had));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DECLARED", "ACKNOWLEDGED", "REOPENED"})
+    void a_cause_that_is_back_before_its_calm_has_mitigated_anything_is_calm_no_longer(Phase phase) {
+        assertEquals(new Declaring.Resume(NAME, Severity.SEV2), decide(Severity.SEV3, List.of(known(phase, true, 1))));
+    }
+
+    @Test
+    void a_cause_that_returns_after_a_merge_opens_the_next() {
+        assertEquals(
+                new Declaring.Open(Cause.base("slo/api") + "-2"),
+                decide(cause(Severity.SEV2).after(Optional.empty()), List.of(known(Phase.MERGED, false, 1))));
+    }
+
     @Test
     void what_was_merged_a_moment_ago_goes_on_elsewhere() {
         assertEquals(new Declaring.Leave(NAME), decide(Severity.SEV1, List.of(known(Phase.MERGED, true, 1))));
@@ -78,7 +103,15 @@ class DeclaringTest {
     }
 
     private static Declaring decide(Severity severity, List<Known> had) {
-        Cause cause = new Cause(
+        return decide(cause(severity), had);
+    }
+
+    private static Declaring decide(Cause cause, List<Known> had) {
+        return Declaring.decide(cause, had, NOON, Duration.ofHours(1));
+    }
+
+    private static Cause cause(Severity severity) {
+        return new Cause(
                 "slo/api",
                 "api burns its budget",
                 "",
@@ -86,7 +119,6 @@ class DeclaringTest {
                 Optional.empty(),
                 new Affected(List.of(), List.of("api"), List.of()),
                 NOON);
-        return Declaring.decide(cause, had, NOON, Duration.ofHours(1));
     }
 
     private static Known known(Phase phase, boolean calm, long minutesAgo) {

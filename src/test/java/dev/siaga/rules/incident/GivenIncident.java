@@ -97,6 +97,11 @@ public final class GivenIncident {
         return this;
     }
 
+    GivenIncident reopenedInPlaceOfTheLast(long minutes) {
+        reopenings.removeLast();
+        return reopened(minutes);
+    }
+
     GivenIncident mergedInto(String other) {
         mergedInto = Optional.of(other);
         return this;

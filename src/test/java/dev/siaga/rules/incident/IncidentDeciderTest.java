@@ -249,7 +249,7 @@ class IncidentDeciderTest {
 
         assertEquals(Phase.DECLARED, course.phase());
         assertEquals(
-                "an incident that is Declared can't be reopened: remove the last entry",
+                "an incident that is Declared can't be reopened: it is open, so go on with it",
                 FactCheck.problems(given.facts(), course, at(2)).getFirst().remedy());
     }
 
