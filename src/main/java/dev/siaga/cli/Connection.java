@@ -82,10 +82,20 @@ final class Connection {
 
     /** The same where all must answer. */
     <R> List<R> inAll(Function<Cluster, R> work) {
-        return everywhere(work).stream()
-                .map(answer -> answer.result()
-                        .orElseThrow(() -> new Problem("context %s: %s".formatted(answer.context(), answer.trouble()))))
+        List<Answer<R>> answers = everywhere(work);
+        requireAll(answers);
+        return answers.stream().flatMap(answer -> answer.result().stream()).toList();
+    }
+
+    /** Fails with the trouble of each context that didn't answer. */
+    static void requireAll(List<? extends Answer<?>> answers) {
+        List<String> troubles = answers.stream()
+                .filter(answer -> answer.result().isEmpty())
+                .map(answer -> "context %s: %s".formatted(answer.context(), answer.trouble()))
                 .toList();
+        if (!troubles.isEmpty()) {
+            throw new Problem(String.join("; ", troubles));
+        }
     }
 
     /** Does something in the cluster of the city that is primary, which of several contexts that may be. */

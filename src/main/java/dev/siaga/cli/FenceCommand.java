@@ -72,8 +72,16 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
     }
 
     private int lift(Cluster cluster) {
-        bar(cluster, cluster.named(CityCluster.class, city), null);
-        output().lines(List.of(city + " may be primary again"));
+        CityCluster named = cluster.named(CityCluster.class, city);
+        boolean barred = Optional.ofNullable(named.getMetadata().getAnnotations())
+                .orElse(Map.of())
+                .containsKey(EstateMapping.BARRED);
+        bar(cluster, named, null);
+        output().lines(List.of(
+                barred
+                        ? city + " may be primary again"
+                        : "%s isn't barred in the context %s: a bar is lifted in the city's own context"
+                                .formatted(city, cluster.context())));
         return 0;
     }
 

@@ -26,13 +26,15 @@ final class IncidentSteps {
         for (int tried = 1; ; tried++) {
             try {
                 Incident incident = cluster.named(Incident.class, name);
+                Map<String, Object> changed = change.apply(incident.getSpec());
+                StepOrder.check(incident, changed.keySet());
                 cluster.patch(
                         incident,
                         Serialization.asJson(Map.of(
                                 "metadata",
                                 Map.of("resourceVersion", incident.getMetadata().getResourceVersion()),
                                 "spec",
-                                change.apply(incident.getSpec()))));
+                                changed)));
                 return;
             } catch (Problem.Conflict e) {
                 if (tried == TRIES) {

@@ -160,7 +160,8 @@ final class IncidentWriting {
         }
 
         private static Object followUp(Map.Entry<String, String> given) {
-            String[] parts = given.getValue().split("@", 2);
+            // The owner may be a mail address.
+            String[] parts = given.getValue().split("@(?=[^@]*$)", 2);
             if (parts.length < 2) {
                 throw new Problem("--follow-up %s=%s names no day: write WHAT=WHO@2026-12-31"
                         .formatted(given.getKey(), given.getValue()));

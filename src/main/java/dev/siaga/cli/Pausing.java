@@ -1,6 +1,7 @@
 package dev.siaga.cli;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** Every city has a policy of its own, so a pause holds in the cities of the contexts that are named. */
@@ -28,9 +29,14 @@ abstract class Pausing extends EstateCommand implements Runnable {
         }
     }
 
+    /** One city may be down just then: what was done in the others holds, and is told. */
     @Override
     public final void run() {
-        output().lines(connection().inAll(this::change));
+        List<Connection.Answer<String>> answers = connection().everywhere(this::change);
+        output().lines(answers.stream()
+                .flatMap(answer -> answer.result().stream())
+                .toList());
+        Connection.requireAll(answers);
     }
 
     private String change(Cluster cluster) {

@@ -59,9 +59,11 @@ final class SloGate extends ClusterCommand implements Callable<Integer> {
                 : List.of();
     }
 
-    /** What keeps a release back; one that was never evaluated does. */
+    /** What keeps a release back; one that wasn't evaluated since its manifest changed does. */
     static Optional<String> held(ServiceSLO slo) {
-        Optional<Condition> release = SloCommand.release(slo);
+        Optional<Condition> release = SloCommand.release(slo)
+                .filter(said -> said.getObservedGeneration() == null
+                        || said.getObservedGeneration().equals(slo.getMetadata().getGeneration()));
         return release.filter(condition -> condition.getStatus().equals("True")).isPresent()
                 ? Optional.empty()
                 : Optional.of("%s holds releases: %s"

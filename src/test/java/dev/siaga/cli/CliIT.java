@@ -116,6 +116,51 @@ class CliIT extends TwoCities {
     }
 
     @Test
+    void what_was_done_in_the_contexts_that_answered_is_told_also_when_one_is_dark() {
+        Ran ran = city.run("resume", "--context", "dark,jakarta");
+
+        assertEquals(1, ran.code());
+        assertEquals("jakarta/orders resumed in jakarta", ran.out().strip());
+        assertTrue(ran.err().startsWith("error: context dark: "), ran.err());
+    }
+
+    @Test
+    void a_bar_that_is_not_there_is_not_said_to_be_lifted() {
+        Ran ran = city.run("fence", "bandung", "--lift");
+
+        assertEquals(0, ran.code(), ran.err());
+        assertTrue(ran.out().startsWith("bandung isn't barred in the context jakarta"), ran.out());
+    }
+
+    @Test
+    void the_steps_of_a_reopened_incident_are_taken_anew_and_in_order() {
+        var incident = city.client().resource("""
+                apiVersion: siaga.dev/v1alpha1
+                kind: Incident
+                metadata: {name: back, namespace: jakarta}
+                spec:
+                  title: Orders fail
+                  severity: SEV4
+                  declared: {by: Dewi, at: "2026-11-20T12:00:00Z"}
+                  acknowledged: {by: Budi, at: "2026-11-20T12:01:00Z"}
+                  mitigation: {by: Budi, at: "2026-11-20T12:02:00Z", text: rolled back}
+                  resolution: {by: Budi, at: "2026-11-20T12:03:00Z", text: fixed}
+                  reopenings: [{by: Sari, at: "2026-11-20T19:30:00+07:00", text: again}]
+                """);
+        incident.create();
+        incident.subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"openedAt\": \"2026-11-20T12:30:00Z\"}}");
+
+        assertRefused("incident ack comes first", "incident", "mitigate", "back", "rolled back");
+        assertEquals(0, city.run("incident", "ack", "back").code());
+        assertRefused("incident mitigate comes first", "incident", "resolve", "back", "fixed");
+        assertEquals(0, city.run("incident", "mitigate", "back", "rolled back").code());
+        assertRefused("incident resolve comes first", "incident", "close", "back");
+        assertEquals(0, city.run("incident", "resolve", "back", "fixed").code());
+        assertEquals(0, city.run("incident", "close", "back").code());
+    }
+
+    @Test
     void an_incident_goes_from_its_declaration_to_its_end() {
         Ran declared = city.run(
                 "incident", "declare", "Orders fail", "--severity", "SEV2", "--city", "bandung", "--by", "Dewi");
@@ -170,7 +215,7 @@ class CliIT extends TwoCities {
                 "a test",
                 "--timeline-complete",
                 "--follow-up",
-                "write the test=Budi@2026-12-31",
+                "write the test=budi@example.org@2026-12-31",
                 "--meeting-at",
                 "2026-11-21T10:00:00Z");
         assertEquals(0, written.code(), written.err());
@@ -185,7 +230,9 @@ class CliIT extends TwoCities {
         assertEquals("Dewi", stored.getSpec().declared().by());
         assertFalse(stored.getSpec().acknowledged().by().isBlank(), "the API server says who it was");
         String report = city.run("incident", "report", name).out();
-        assertTrue(report.contains("one in five fails") && report.contains("write the test, Budi, 2026-12-31"), report);
+        assertTrue(
+                report.contains("one in five fails") && report.contains("write the test, budi@example.org, 2026-12-31"),
+                report);
         assertTrue(city.run("incident", "list", "--all").out().contains(name));
     }
 
