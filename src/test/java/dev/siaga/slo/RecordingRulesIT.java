@@ -153,6 +153,20 @@ class RecordingRulesIT {
     }
 
     @Test
+    void good_events_that_vanish_leave_only_bad_ones() throws Exception {
+        // All of 60 requests a minute succeed for two hours. Then nothing counts good ones any more.
+        expect("bad_events:delta5m", "2h", 0);
+        expect("bad_events:delta5m", "150m", 300);
+        expect("recorded_seconds:delta5m", "150m", 300);
+        expect("bad_events:increase30m", "3h", 1_800);
+        expect("bad_events:increase6h", "3h", 3_600);
+
+        judge(
+                new Indicator.GoodOfTotal("ok_total", "requests_total"),
+                Map.of("requests_total", "0+60x420", "ok_total", "0+60x120 stale"));
+    }
+
+    @Test
     void each_sample_of_a_probe_is_an_event_of_one_step_only() throws Exception {
         // Two instances; one is down from minute 121 to 130.
         expect("events:delta5m", "2h", 10);

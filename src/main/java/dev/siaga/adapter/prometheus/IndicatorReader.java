@@ -28,8 +28,10 @@ import java.util.stream.Stream;
 /** Reads indicators from Prometheus. Whatever isn't answered, isn't a number or isn't there is missing, with the reason. */
 @Singleton
 public class IndicatorReader {
+    /** So far back good events are looked for, before their selector counts as wrong. */
+    static final Duration GOOD_BEFORE = Duration.ofDays(1);
+
     private static final int BOUNDARIES_NAMED = 30;
-    private static final Duration GOOD_BEFORE = Duration.ofDays(1);
 
     private final PrometheusClient client;
 

@@ -1,6 +1,7 @@
 package dev.siaga.adapter.prometheus;
 
 import dev.siaga.adapter.prometheus.Recording.Quantity;
+import dev.siaga.rules.slo.Indicator;
 import dev.siaga.rules.slo.ServiceLevel;
 import dev.siaga.rules.slo.Window;
 import java.time.Duration;
@@ -47,8 +48,20 @@ public final class RecordingRules {
         Formula formula = Formula.step(recording.indicator(), recording.step());
         return List.of(
                 rule(recording, Quantity.EVENTS.steps(recording.step()), formula.total()),
-                rule(recording, Quantity.BAD_EVENTS.steps(recording.step()), formula.bad()),
+                rule(recording, Quantity.BAD_EVENTS.steps(recording.step()), bad(recording, formula)),
                 rule(recording, Quantity.RECORDED_SECONDS.steps(recording.step()), vouched(recording, formula)));
+    }
+
+    /**
+     * When the counters of good events vanish, all events are bad. An earlier step shows that the selector is right. This is no part of the
+     * formula: with another digest, all that was recorded so far would no longer count.
+     */
+    private static String bad(Recording recording, Formula formula) {
+        if (!(recording.indicator() instanceof Indicator.GoodOfTotal)) {
+            return formula.bad();
+        }
+        String earlier = recording.stepSeries(Quantity.BAD_EVENTS) + PromQl.range(IndicatorReader.GOOD_BEFORE);
+        return "%s or (%s and on () count_over_time(%s))".formatted(formula.bad(), formula.total(), earlier);
     }
 
     /** Nothing to count is recorded as well as anything else; a rule that failed is not, though its last sample may still be seen. */
@@ -79,7 +92,7 @@ public final class RecordingRules {
         } else {
             Formula formula = Formula.window(recording.indicator(), window);
             rules.add(rule(recording, Quantity.EVENTS.window(window), formula.total()));
-            rules.add(rule(recording, Quantity.BAD_EVENTS.window(window), formula.bad()));
+            rules.add(rule(recording, Quantity.BAD_EVENTS.window(window), bad(recording, formula)));
         }
         return rules;
     }
