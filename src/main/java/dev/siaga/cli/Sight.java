@@ -10,7 +10,9 @@ import dev.siaga.fence.Permits;
 import dev.siaga.rules.failover.Permit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,9 @@ record Sight(
         List<CityCluster> cities,
         List<Incident> incidents,
         List<ServiceSLO> levels) {
+
+    /** Well above the time that an operator with very many estates takes to write a city's status again. */
+    private static final Duration UNATTENDED = Duration.ofMinutes(3);
 
     static Sight in(Cluster cluster, Optional<String> estate) {
         return of(cluster, cluster.meant(FailoverPolicy.class, estate));
@@ -73,6 +78,18 @@ record Sight(
 
     boolean normal() {
         return status().map(status -> "Normal".equals(status.level())).orElse(false);
+    }
+
+    /** An operator that stops leaves its last status behind, and that may say Normal. */
+    Optional<Duration> unattendedFor(Instant now) {
+        return cities.stream()
+                .filter(city ->
+                        policy.getSpec().cities().contains(city.getMetadata().getName()))
+                .flatMap(city -> Stream.ofNullable(city.getStatus()))
+                .flatMap(status -> Words.instant(status.lastSeen()).stream())
+                .map(seen -> Duration.between(seen, now))
+                .min(Comparator.naturalOrder())
+                .filter(age -> age.compareTo(UNATTENDED) > 0);
     }
 
     String name() {

@@ -1,6 +1,7 @@
 package dev.siaga.cli;
 
 import dev.siaga.api.v1alpha1.ServiceSLO;
+import dev.siaga.operator.Freshness;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,21 +55,30 @@ final class SloGate extends ClusterCommand implements Callable<Integer> {
     private static List<String> held(Cluster cluster) {
         return cluster.asked(ServiceSLO.class, () -> cluster.client().supports(ServiceSLO.class))
                 ? cluster.all(ServiceSLO.class).stream()
-                        .flatMap(slo -> held(slo).stream())
+                        .flatMap(slo -> held(slo, Instant.now()).stream())
                         .toList()
                 : List.of();
     }
 
-    /** What keeps a release back; one that wasn't evaluated since its manifest changed does. */
-    static Optional<String> held(ServiceSLO slo) {
+    /** What keeps a release back. */
+    static Optional<String> held(ServiceSLO slo, Instant now) {
+        return why(slo, now)
+                .map(why -> "%s holds releases: %s".formatted(slo.getMetadata().getName(), why));
+    }
+
+    /** What was allowed for an earlier manifest, or by an operator that has stopped since, allows nothing. */
+    private static Optional<String> why(ServiceSLO slo, Instant now) {
         Optional<Condition> release = SloCommand.release(slo)
                 .filter(said -> said.getObservedGeneration() == null
                         || said.getObservedGeneration().equals(slo.getMetadata().getGeneration()));
-        return release.filter(condition -> condition.getStatus().equals("True")).isPresent()
-                ? Optional.empty()
-                : Optional.of("%s holds releases: %s"
-                        .formatted(
-                                slo.getMetadata().getName(),
-                                release.map(Condition::getMessage).orElse("it was not evaluated yet")));
+        if (release.isEmpty()) {
+            return Optional.of("it was not evaluated yet");
+        }
+        if (!release.get().getStatus().equals("True")) {
+            return Optional.of(release.get().getMessage());
+        }
+        return Words.instant(slo.getStatus().lastEvaluation())
+                .filter(at -> at.plus(Freshness.of(slo)).isBefore(now))
+                .map("no operator has evaluated it since %s: see kubectl siaga doctor"::formatted);
     }
 }

@@ -62,9 +62,12 @@ final class StatusCommand extends EstateCommand implements Callable<Integer> {
                         .flatMap(sight -> sight.objects().stream())
                         .distinct()
                         .toList()));
-        output().print(objects, () -> lines(answers, sights, Instant.now()));
+        Instant now = Instant.now();
+        output().print(objects, () -> lines(answers, sights, now));
         return answers.stream().allMatch(answer -> answer.result().isPresent())
-                && sights.stream().allMatch(Sight::normal)
+                && sights.stream()
+                        .allMatch(sight ->
+                                sight.normal() && sight.unattendedFor(now).isEmpty())
                 && estates(sights).values().stream()
                         .allMatch(same -> Sight.disagreement(same).isEmpty());
     }

@@ -6,6 +6,7 @@ import dev.siaga.api.v1alpha1.IncidentStatus;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
 import dev.siaga.operator.DurationText;
+import dev.siaga.operator.Freshness;
 import dev.siaga.rules.failover.Move;
 import dev.siaga.rules.incident.Phase;
 import dev.siaga.rules.incident.ResponseTimes;
@@ -30,9 +31,6 @@ import java.util.stream.Stream;
 
 /** Resources and documents as lines of the page. */
 final class Lines {
-    /** The status of a ServiceSLO is written as often as this while nothing but figures changes. */
-    private static final Duration WRITTEN_EVERY = Duration.ofMinutes(2);
-
     private Lines() {}
 
     /** Empty once it is resolved. */
@@ -93,8 +91,6 @@ final class Lines {
         Optional<ServiceSLOStatus> status = Optional.ofNullable(slo.getStatus());
         Optional<ServiceSLOStatus.Budget> budget = status.map(ServiceSLOStatus::budget);
         Optional<ServiceSLOStatus.Firing> firing = status.map(ServiceSLOStatus::firing);
-        Duration every =
-                duration("evaluateEvery", slo.getSpec().evaluateEvery()).orElse(WRITTEN_EVERY);
         return Optional.of(new BudgetLine(
                 slo.getMetadata().getName(),
                 slo.getSpec().service(),
@@ -108,7 +104,7 @@ final class Lines {
                 holds(status, "ReleaseAllowed"),
                 status.map(ServiceSLOStatus::exhaustedIn),
                 status.map(ServiceSLOStatus::lastEvaluation).map(Instant::parse),
-                WRITTEN_EVERY.plus(every.multipliedBy(2))));
+                Freshness.of(slo)));
     }
 
     static MoveLine move(Move m, CourseLeg.Marks marks) {

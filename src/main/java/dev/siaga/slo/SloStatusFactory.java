@@ -6,6 +6,7 @@ import dev.siaga.api.v1alpha1.ServiceSLOStatus.Budget;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus.Burn;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.DurationText;
+import dev.siaga.operator.Freshness;
 import dev.siaga.rules.slo.BurnRate;
 import dev.siaga.rules.slo.Counts;
 import dev.siaga.rules.slo.ErrorBudget;
@@ -28,7 +29,6 @@ import java.util.stream.Stream;
 
 /** Makes a status from what was seen; figures that aren't known now keep their last value, and the conditions say so. */
 final class SloStatusFactory {
-    private static final Duration REFRESH = Duration.ofMinutes(2);
     private static final MathContext DIGITS = new MathContext(5);
     private static final int LONGEST_TEXT = 500;
     private static final int EVIDENCE = 8;
@@ -94,7 +94,7 @@ final class SloStatusFactory {
             return !Objects.equals(before, now);
         }
         Duration age = Duration.between(Instant.parse(before.lastEvaluation()), Instant.parse(now.lastEvaluation()));
-        return age.compareTo(REFRESH) >= 0 || !steady(before).equals(steady(now));
+        return age.compareTo(Freshness.WRITTEN_EVERY) >= 0 || !steady(before).equals(steady(now));
     }
 
     private static List<Object> steady(ServiceSLOStatus status) {
