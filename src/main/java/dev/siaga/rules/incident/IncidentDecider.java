@@ -151,9 +151,7 @@ public final class IncidentDecider {
         if (since.isPresent() && c.phase().calmsTo(Phase.MITIGATED)) {
             return Optional.of(new Advance(
                     Phase.MITIGATED,
-                    new Stamp(
-                            Stamp.SIAGA,
-                            later(since.get(), c.steps().getLast().stamp().at())),
+                    new Stamp(Stamp.SIAGA, Timers.notBeforeLastStep(c, since.get())),
                     "the measurement is calm"));
         }
         return Timers.settles(f, c)
@@ -174,9 +172,5 @@ public final class IncidentDecider {
                         Timers.settles(f, c).stream(),
                         c.phase().ended() ? Stream.of(kept(c)) : Stream.<Instant>empty()));
         return new Stay(ahead.min(Comparator.naturalOrder()).orElse(now.plus(Duration.ofHours(1))));
-    }
-
-    private static Instant later(Instant a, Instant b) {
-        return a.isAfter(b) ? a : b;
     }
 }

@@ -47,12 +47,16 @@ final class Timers {
 
     /** When a calm incident that may resolve itself does. */
     static Optional<Instant> settles(Facts f, Course c) {
-        Instant mitigated = c.steps().getLast().stamp().at();
         return f.calmSince()
                 .filter(at -> !at.isBefore(c.openedAt()))
                 .filter(_ -> c.phase() == Phase.MITIGATED && !c.effective().resolvedByHumanOnly())
-                .map(at -> at.plus(f.settle()))
-                .map(at -> at.isAfter(mitigated) ? at : mitigated);
+                .map(at -> notBeforeLastStep(c, at.plus(f.settle())));
+    }
+
+    /** The time for a step that Siaga takes itself: the steps stay in order. */
+    static Instant notBeforeLastStep(Course c, Instant at) {
+        Instant last = c.steps().getLast().stamp().at();
+        return at.isAfter(last) ? at : last;
     }
 
     static IncidentDecision decision(Timer timer, Facts f, Course c, Instant now) {
