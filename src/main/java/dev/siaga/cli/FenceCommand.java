@@ -73,9 +73,7 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
 
     private int lift(Cluster cluster) {
         CityCluster named = cluster.named(CityCluster.class, city);
-        boolean barred = Optional.ofNullable(named.getMetadata().getAnnotations())
-                .orElse(Map.of())
-                .containsKey(EstateMapping.BARRED);
+        boolean barred = EstateMapping.barred(named).isPresent();
         bar(cluster, named, null);
         output().lines(List.of(
                 barred

@@ -145,9 +145,13 @@ public final class EstateMapping {
     private static Optional<String> barred(List<CityCluster> clusters, City self) {
         return clusters.stream()
                 .filter(c -> c.getMetadata().getName().equals(self.name()))
-                .flatMap(c -> Optional.ofNullable(c.getMetadata().getAnnotations()).stream())
-                .flatMap(annotations -> Optional.ofNullable(annotations.get(BARRED)).stream())
+                .flatMap(c -> barred(c).stream())
                 .findFirst();
+    }
+
+    /** Who has barred the city and why, as this CityCluster says. */
+    public static Optional<String> barred(CityCluster city) {
+        return Optional.ofNullable(city.getMetadata().getAnnotations()).map(annotations -> annotations.get(BARRED));
     }
 
     private static Set<String> slotsOfOthers(
