@@ -84,6 +84,11 @@ final class Connection {
     <R> List<R> inAll(Function<Cluster, R> work) {
         List<Answer<R>> answers = everywhere(work);
         requireAll(answers);
+        return results(answers);
+    }
+
+    /** Of the contexts that answered. */
+    static <R> List<R> results(List<Answer<R>> answers) {
         return answers.stream().flatMap(answer -> answer.result().stream()).toList();
     }
 

@@ -33,9 +33,7 @@ abstract class Pausing extends EstateCommand implements Runnable {
     @Override
     public final void run() {
         List<Connection.Answer<String>> answers = connection().everywhere(this::change);
-        output().lines(answers.stream()
-                .flatMap(answer -> answer.result().stream())
-                .toList());
+        output().lines(Connection.results(answers));
         Connection.requireAll(answers);
     }
 

@@ -50,10 +50,8 @@ final class StatusCommand extends EstateCommand implements Callable<Integer> {
     private boolean show() {
         List<Answer<List<Sight>>> answers = connection()
                 .everywhere(cluster -> everywhere ? Sight.everywhere(cluster) : List.of(Sight.in(cluster, estate())));
-        List<Sight> sights = answers.stream()
-                .flatMap(answer -> answer.result().stream())
-                .flatMap(List::stream)
-                .toList();
+        List<Sight> sights =
+                Connection.results(answers).stream().flatMap(List::stream).toList();
         Map<String, List<HasMetadata>> objects = new LinkedHashMap<>();
         answers.forEach(answer -> objects.put(
                 answer.context(),
