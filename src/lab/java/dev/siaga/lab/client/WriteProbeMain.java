@@ -45,13 +45,14 @@ public final class WriteProbeMain {
                     Thread.ofPlatform().name(member.name()).start(() -> probe(member));
                 }
             }
-            LockSupport.parkNanos(10 * PERIOD_NANOS);
+            LockSupport.parkNanos(PERIOD_NANOS);
         }
     }
 
     private void probe(Members.Member member) {
-        var session =
-                new Session(city, member.name(), () -> Optional.of(member.address()), TIMEOUT_SECONDS, STATEMENTS);
+        // Each address has a story of its own: a refusal at the old one must not end a run of writes at the new one.
+        var target = member.name() + "@" + member.address();
+        var session = new Session(city, target, () -> Optional.of(member.address()), TIMEOUT_SECONDS, STATEMENTS);
         Optional<Attempt> logged = Optional.empty();
         var next = System.nanoTime();
         while (true) {

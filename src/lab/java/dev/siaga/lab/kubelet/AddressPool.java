@@ -6,14 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The Pods' addresses. A Pod of the same name gets its former address back while nobody else has it. */
+/**
+ * The Pods' addresses, given in turn, as a real cluster does. So a Pod that is replaced, or whose Node starts again, has
+ * another address than before, and nobody answers at the old one.
+ */
 final class AddressPool {
     private static final int FIRST = 10;
     private static final int LAST = 250;
 
     private final Settings settings;
     private final Set<Address> used = new HashSet<>();
-    private final Map<String, Address> remembered = new HashMap<>();
+    private final Map<Integer, Integer> lastHosts = new HashMap<>();
 
     record Address(int node, int host) {}
 
@@ -21,36 +24,26 @@ final class AddressPool {
         this.settings = settings;
     }
 
-    /** What a Pod had before this kubelet started. */
-    synchronized void remember(String pod, String ip) {
-        parse(ip).ifPresent(address -> remembered.put(pod, address));
+    /** An address that a Pod had before this kubelet started. Nobody gets it while this one runs: the Pod's status may still name it. */
+    synchronized void passOver(String ip) {
+        parse(ip).ifPresent(used::add);
     }
 
-    synchronized Address take(int node, String pod) {
-        var address = Optional.ofNullable(remembered.get(pod))
-                .filter(known -> known.node() == node && !used.contains(known))
-                .orElseGet(() -> unused(node));
-        used.add(address);
-        remembered.put(pod, address);
-        return address;
+    synchronized Address take(int node) {
+        int host = lastHosts.getOrDefault(node, LAST);
+        for (int tried = FIRST; tried <= LAST; tried++) {
+            host = host == LAST ? FIRST : host + 1;
+            var address = new Address(node, host);
+            if (used.add(address)) {
+                lastHosts.put(node, host);
+                return address;
+            }
+        }
+        throw new IllegalStateException("no address left on node " + node);
     }
 
     synchronized void release(Address address) {
         used.remove(address);
-    }
-
-    private Address unused(int node) {
-        Optional<Address> forgotten = Optional.empty();
-        for (int host = FIRST; host <= LAST; host++) {
-            var address = new Address(node, host);
-            if (!used.contains(address) && !remembered.containsValue(address)) {
-                return address;
-            }
-            if (!used.contains(address) && forgotten.isEmpty()) {
-                forgotten = Optional.of(address);
-            }
-        }
-        return forgotten.orElseThrow(() -> new IllegalStateException("no address left on node " + node));
     }
 
     private Optional<Address> parse(String ip) {

@@ -23,7 +23,7 @@ final class Kubelet {
     void start() {
         machine.networks().removeLeftovers();
         var pods = machine.client().pods().inAnyNamespace().list().getItems();
-        pods.forEach(this::rememberAddress);
+        pods.forEach(this::passOverAddress);
         forgetDeletedPods(pods);
         var client = machine.client();
         client.pods().inAnyNamespace().inform(new PodEvents());
@@ -31,11 +31,8 @@ final class Kubelet {
         machine.sources().follow(this::tellOf);
     }
 
-    private void rememberAddress(Pod pod) {
-        var meta = pod.getMetadata();
-        Optional.ofNullable(pod.getStatus())
-                .map(status -> status.getPodIP())
-                .ifPresent(ip -> machine.networks().remember(meta.getNamespace(), meta.getName(), ip));
+    private void passOverAddress(Pod pod) {
+        Optional.ofNullable(pod.getStatus()).map(status -> status.getPodIP()).ifPresent(machine.networks()::passOver);
     }
 
     /** Folders of Pods whose objects went away while no kubelet ran. */

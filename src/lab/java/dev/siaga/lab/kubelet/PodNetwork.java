@@ -30,17 +30,12 @@ record PodNetwork(String namespace, Address address, String ip) {
                     """.formatted(settings.city()));
         }
 
-        /** So that no newcomer gets the address of a Pod that is about to start again. */
-        void remember(String podNamespace, String pod, String ip) {
-            pool.remember(key(podNamespace, pod), ip);
-        }
-
-        private static String key(String podNamespace, String pod) {
-            return podNamespace + "/" + pod;
+        void passOver(String ip) {
+            pool.passOver(ip);
         }
 
         PodNetwork make(int node, String podNamespace, String pod) {
-            var address = pool.take(node, key(podNamespace, pod));
+            var address = pool.take(node);
             var ip = settings.address(address.node(), address.host());
             var network = new PodNetwork(settings.city() + "-pod-" + podNamespace + "-" + pod, address, ip);
             try {

@@ -50,7 +50,7 @@ class KubeletRestartIT {
 
             var after = awaitPod(city, "keeper-0", pod -> restarts(pod) == 1 && isReady(pod));
             assertEquals(before.getMetadata().getUid(), after.getMetadata().getUid());
-            assertEquals(before.getStatus().getPodIP(), after.getStatus().getPodIP());
+            assertNotEquals(before.getStatus().getPodIP(), after.getStatus().getPodIP());
             patiently().until(() -> lives(city).equals("life 1\nlife 2\n"));
             assertNotEquals(0, last(after));
             patiently().until(() -> pod(city, "doomed").isEmpty());
