@@ -148,6 +148,7 @@ public class CityObserver {
     }
 
     private Answers ask(EstateRuntime estate, List<Pod> pods, Optional<Look> silent) {
+        long strangers = estate.looks().strangers().met();
         boolean stays = staysOnStandby(estate);
         boolean promotes = !stays && promotes(estate);
         Future<Optional<Evidence.Settings>> asked = stays || promotes
@@ -157,7 +158,10 @@ public class CityObserver {
         Optional<Evidence.Settings> configured = told(asked);
         boolean again =
                 promotes && configured.flatMap(Evidence.Settings::standbyOf).isPresent();
-        return new Answers(again ? looks(estate, pods, silent) : looks, configured);
+        List<Look> last = again ? looks(estate, pods, silent) : looks;
+        // A configuration doesn't say whose it is. A stranger that was met just now may have told it.
+        return new Answers(
+                last, configured.filter(_ -> estate.looks().strangers().met() == strangers));
     }
 
     /** In a planned move nobody can take back what the last look has shown. So all can be asked at once: while no city writes, each question counts. */
@@ -182,16 +186,10 @@ public class CityObserver {
     /** All members are asked at once and the first answer counts: one that is frozen must not hold up the look. */
     private Optional<Evidence.Settings> settings(EstateRuntime estate, List<Pod> pods) {
         CompletionService<Optional<PatroniConfig>> answers = new ExecutorCompletionService<>(threads);
-        int asked = 0;
-        for (Pod pod : pods) {
-            Optional<PatroniMember> member = members.member(estate.local(), pod);
-            if (member.isPresent()) {
-                answers.submit(() -> patroni.config(member.get()).asOptional());
-                asked++;
-            }
-        }
+        List<PatroniMember> all = members.reachable(estate, pods);
+        all.forEach(member -> answers.submit(() -> patroni.config(member).asOptional()));
         Optional<PatroniConfig> first = Optional.empty();
-        for (; asked > 0 && first.isEmpty(); asked--) {
+        for (int asked = all.size(); asked > 0 && first.isEmpty(); asked--) {
             first = next(answers);
         }
         return first.map(config -> settings(config, pods));

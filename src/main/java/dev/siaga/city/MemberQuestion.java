@@ -3,6 +3,7 @@ package dev.siaga.city;
 import dev.siaga.adapter.patroni.MemberStatus;
 import dev.siaga.adapter.patroni.PatroniAnswer;
 import dev.siaga.adapter.patroni.PatroniClient;
+import dev.siaga.adapter.patroni.PatroniIdentity;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.Role;
 import dev.siaga.estate.EstateRuntime;
@@ -64,7 +65,7 @@ final class MemberQuestion {
     private Look look(EstateRuntime estate, List<Pod> pods, Pod pod, PatroniMember member) {
         String name = pod.getMetadata().getName();
         Instant before = estate.clock().now();
-        return switch (patroni.status(member)) {
+        return switch (own(estate, name, patroni.status(member))) {
             case PatroniAnswer.Answered<MemberStatus>(MemberStatus status) ->
                 new Look(
                         doubted(estate, member, end.judged(estate, pod, member, member(name, pods, member, status))),
@@ -78,6 +79,21 @@ final class MemberQuestion {
             case PatroniAnswer.Unreachable<MemberStatus> u -> Look.of(new Member.Silent(name, u.reason()));
             case PatroniAnswer.Unparseable<MemberStatus> u -> Look.of(new Member.Silent(name, u.reason()));
         };
+    }
+
+    /** What another Patroni says at a member's address is no answer of that member. */
+    private static PatroniAnswer<MemberStatus> own(
+            EstateRuntime estate, String name, PatroniAnswer<MemberStatus> answer) {
+        if (!(answer instanceof PatroniAnswer.Answered<MemberStatus>(MemberStatus status))) {
+            return answer;
+        }
+        PatroniIdentity who = status.patroni();
+        boolean itself = who.is(estate.local().scope(), name);
+        estate.looks().strangers().answered(name, itself);
+        return itself
+                ? answer
+                : new PatroniAnswer.Unparseable<>("another Patroni answers at its address: %.63s of the cluster %.63s"
+                        .formatted(who.name(), who.scope()));
     }
 
     /** The answer was given between our two readings, and its clock is cut to the second: what is left beyond that is certain. */

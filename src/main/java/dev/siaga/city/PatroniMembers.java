@@ -5,6 +5,7 @@ import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.estate.EstateFollower;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.operator.Purpose;
@@ -26,8 +27,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Which Pods are the city's Patroni members, and how to talk to them: the Pods as watched, and credentials read again every minute. */
 @Singleton
@@ -182,11 +185,27 @@ public class PatroniMembers implements EstateFollower {
         }
     }
 
-    /** Every member that has an address. */
-    public List<PatroniMember> reachable(LocalCity city) {
-        return pods(city).orElse(List.of()).stream()
-                .flatMap(pod -> member(city, pod).stream())
+    /**
+     * The members that can speak for their cluster, the silent ones last. A Pod without a running container is left
+     * out, as is one at whose address another Patroni answered: a change would reach somebody else's cluster.
+     */
+    public List<PatroniMember> reachable(EstateRuntime estate, List<Pod> pods) {
+        Set<String> silent = estate.evidence().members().stream()
+                .filter(Member.Silent.class::isInstance)
+                .map(Member::name)
+                .collect(Collectors.toSet());
+        return pods.stream()
+                .filter(pod -> !containersStopped(pod))
+                .filter(pod -> !estate.looks().strangers().at(pod.getMetadata().getName()))
+                .sorted(Comparator.comparing(
+                        pod -> silent.contains(pod.getMetadata().getName())))
+                .flatMap(pod -> member(estate.local(), pod).stream())
                 .toList();
+    }
+
+    /** The same, of the Pods as they are now. */
+    public List<PatroniMember> reachable(EstateRuntime estate) {
+        return reachable(estate, pods(estate.local()).orElse(List.of()));
     }
 
     /** Why a Secret that the CityCluster names can't be read, with the remedy; what was read before is used until then. */

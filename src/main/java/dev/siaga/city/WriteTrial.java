@@ -65,9 +65,12 @@ public class WriteTrial {
         this.resources = resources;
     }
 
+    /** Never before the first look, which shows who answers at the members' addresses. */
     public boolean due(EstateRuntime estate) {
         Long due = dueAt.get(estate);
-        return !estate.stopped() && (due == null || estate.clock().nanoTime() - due >= 0);
+        return !estate.stopped()
+                && estate.looks().lookedOnce()
+                && (due == null || estate.clock().nanoTime() - due >= 0);
     }
 
     public void attempt(EstateRuntime estate) {
@@ -96,7 +99,7 @@ public class WriteTrial {
 
     /** The word of the first member that lets in or refuses; each speaks for the whole cluster. */
     private Optional<Verdict> ask(EstateRuntime estate) {
-        List<PatroniMember> asked = members.reachable(estate.local());
+        List<PatroniMember> asked = members.reachable(estate);
         return asked.stream().flatMap(member -> ask(estate, member).stream()).findFirst();
     }
 

@@ -46,6 +46,7 @@ public final class CitySight {
     private final ChangeSight changes;
     private final StartSight starts;
     private final Haste haste;
+    private final Strangers strangers = new Strangers();
 
     CitySight(OperatorClock clock) {
         this.clock = clock;
@@ -85,6 +86,15 @@ public final class CitySight {
 
     public StartSight starts() {
         return starts;
+    }
+
+    public Strangers strangers() {
+        return strangers;
+    }
+
+    /** Whether the members have ever been asked who they are. */
+    public boolean lookedOnce() {
+        return evidence instanceof Evidence.Observed;
     }
 
     public ChangeSight changes() {

@@ -32,7 +32,7 @@ record PatroniChanges(PatroniClient patroni, PatroniMembers members, MakersResou
     /** Any member can change the configuration; the first that does is enough. */
     private Optional<String> ask(EstateRuntime estate, ConfigPatch patch) {
         List<String> refusals = new ArrayList<>();
-        for (PatroniMember member : members.reachable(estate.local())) {
+        for (PatroniMember member : members.reachable(estate)) {
             switch (patroni.patch(member, patch)) {
                 case PatroniAnswer.Answered<PatroniConfig> ignored -> {
                     return Optional.empty();

@@ -17,7 +17,9 @@ import dev.siaga.rules.failover.Lsn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -34,6 +36,8 @@ final class AnsweringPatroni extends PatroniClient {
     Role leading = Role.PRIMARY;
     Optional<StandbyCluster> standby = Optional.empty();
     Duration ttl = Duration.ofSeconds(20);
+    /** Who answers in a member's place. */
+    final Map<String, PatroniIdentity> others = new HashMap<>();
     /** Each question, and whom. */
     final List<String> asked = Collections.synchronizedList(new ArrayList<>());
 
@@ -52,7 +56,8 @@ final class AnsweringPatroni extends PatroniClient {
 
     @Override
     public PatroniAnswer<MemberStatus> status(PatroniMember member) {
-        boolean leads = member.address().getHost().equals("a");
+        String host = member.address().getHost();
+        boolean leads = host.equals("a");
         Optional<Lsn> at = Optional.of(new Lsn(position)).filter(_ -> open);
         return answer(
                 "status",
@@ -75,7 +80,7 @@ final class AnsweringPatroni extends PatroniClient {
                         false,
                         Optional.empty(),
                         OptionalInt.empty(),
-                        new PatroniIdentity("4.1.5", "orders-db", "a"),
+                        others.getOrDefault(host, new PatroniIdentity("4.1.5", "orders-db", host)),
                         true,
                         Optional.of(clock.now())));
     }

@@ -4,27 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.adapter.patroni.PatroniAccess;
-import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.Role;
 import dev.siaga.adapter.patroni.StandbyCluster;
-import dev.siaga.adapter.postgres.Listening;
 import dev.siaga.estate.CitySight;
-import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
-import dev.siaga.estate.LocalCity;
-import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
-import dev.siaga.simulation.CallersThread;
-import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -34,20 +22,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class GlanceTest {
-    private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
+class GlanceTest extends ObservedCity {
     private static final Duration EVERY = Duration.ofMillis(900);
-    private static final PatroniAccess OPEN = new PatroniAccess(Optional.empty(), Optional.empty());
-
-    private List<Pod> pods = List.of(pod("a", "primary", 1), pod("b", "replica", 1));
-
-    private final TurnedClock clock = new TurnedClock(NOON);
-    private final AnsweringPatroni patroni = new AnsweringPatroni(clock);
-    private final List<String> asked = patroni.asked;
-
-    private final EstateRuntime jakarta = GivenEstate.at(clock);
-    private final CityObserver observer =
-            new CityObserver(patroni, new Members(), new Nowhere(), (_, _) -> Listening.YES, new CallersThread());
 
     /** It renews every two seconds, was looked at after the last time, and will do so again in a second. */
     @BeforeEach
@@ -207,64 +183,5 @@ class GlanceTest {
         assertEquals(2, Collections.frequency(asked, "status b"), asked::toString);
         assertTrue(asked.lastIndexOf("status b") > asked.lastIndexOf("config b"), asked::toString);
         assertTrue(jakarta.evidence().standsBy());
-    }
-
-    private static Pod pod(String name, String role, long position) {
-        return new PodBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .withUid(name)
-                .withCreationTimestamp(NOON.toString())
-                .addToAnnotations(
-                        "status",
-                        "{\"state\":\"running\",\"role\":\"%s\",\"timeline\":1,\"xlog_location\":%d}"
-                                .formatted(role, position))
-                .endMetadata()
-                .withNewSpec()
-                .withNodeName("node")
-                .endSpec()
-                .withNewStatus()
-                .withPodIP("10.0.0.1")
-                .addNewContainerStatus()
-                .withNewState()
-                .withNewRunning()
-                .endRunning()
-                .endState()
-                .endContainerStatus()
-                .endStatus()
-                .build();
-    }
-
-    private static final class Nowhere extends CityNodes {
-        Nowhere() {
-            super(null);
-        }
-
-        @Override
-        public Optional<List<Node>> all() {
-            return Optional.empty();
-        }
-    }
-
-    private final class Members extends PatroniMembers {
-        Members() {
-            super(null, null);
-        }
-
-        @Override
-        public Optional<List<Pod>> pods(LocalCity city) {
-            return Optional.of(pods);
-        }
-
-        @Override
-        public List<Member> vanished(LocalCity city) {
-            return List.of();
-        }
-
-        @Override
-        public Optional<PatroniMember> member(LocalCity city, Pod pod) {
-            return Optional.of(
-                    new PatroniMember(URI.create("http://" + pod.getMetadata().getName()), OPEN));
-        }
     }
 }

@@ -13,10 +13,12 @@ import dev.siaga.adapter.patroni.Upkeep;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.TurnedClock;
+import dev.siaga.rules.failover.Evidence;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -204,7 +206,9 @@ class WriteTrialTest {
 
     private EstateRuntime estate(String credentialsSecret) {
         EstateRuntime estate = GivenEstate.locked(credentialsSecret, clock);
-        await().until(() -> !members.reachable(estate.local()).isEmpty());
+        await().until(() -> !members.reachable(estate).isEmpty());
+        assertFalse(trial.due(estate), "nobody knows yet who answers at that address");
+        estate.observed(new Evidence.Observed(clock.now(), List.of(), Optional.empty(), Duration.ZERO));
         return estate;
     }
 
