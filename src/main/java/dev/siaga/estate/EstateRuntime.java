@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * What this replica knows of one estate right now. Each field has one writer (observer, quorum reader, keeper, registry, reconciler);
- * readers take a {@link Snapshot}. Nothing here outlives the process but the highest epoch and the quorum's ID, which the policy's status keeps.
+ * readers take a {@link Snapshot} or a {@link Beacon}, which shows all of one look and nothing of the next. Nothing here outlives the process but the highest epoch and the quorum's ID, which the policy's status keeps.
  */
 public final class EstateRuntime {
     private final EstateKey key;
@@ -132,7 +132,7 @@ public final class EstateRuntime {
         return readiness;
     }
 
-    public void observed(Evidence looked) {
+    public synchronized void observed(Evidence looked) {
         lastReign.seen(looked, permit());
         downtime.seen(looked, clock.now());
         seen.seen(lastReign.lackingPrimary(looked, permit(), clock.now()));
@@ -246,7 +246,7 @@ public final class EstateRuntime {
         return highest.known().epoch();
     }
 
-    public Beacon report(Instant now) {
+    public synchronized Beacon report(Instant now) {
         HighestEpoch.Known known = highest.known();
         Beacon beacon = CityReport.of(
                         self, estate().timing(), permit.provable(), evidence(), now, known.epoch(), unsound())
