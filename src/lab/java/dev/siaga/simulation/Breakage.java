@@ -54,6 +54,10 @@ final class Breakage {
                 then.freeze();
                 yield Optional.of(then::thaw);
             }
+            case OPERATOR_HELD_UP -> {
+                operator.heldUp = true;
+                yield Optional.of(() -> operator.heldUp = false);
+            }
             case TWO_LEADING_REPLICAS -> {
                 if (city.operators.size() < 2) {
                     yield Optional.empty();

@@ -51,7 +51,8 @@ enum Fault {
     REPLAY_HELD,
     ETCD_FULL,
     LOG_SPOILT,
-    BALANCER_LATE;
+    BALANCER_LATE,
+    OPERATOR_HELD_UP;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = upTo(UNDUE_PROMOTION);

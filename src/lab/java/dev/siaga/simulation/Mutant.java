@@ -2,6 +2,7 @@ package dev.siaga.simulation;
 
 import dev.siaga.adapter.etcd.Compare;
 import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.primacy.Replica;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.EpochRecord;
@@ -91,7 +92,9 @@ enum Mutant {
     /** A member that doesn't start after a move is left to Patroni. */
     NO_MEMBER_CLONED,
     /** A city that streams from a replica of the primary's city is left there. */
-    NO_REPLICA_RESTARTED;
+    NO_REPLICA_RESTARTED,
+    /** A transaction compares the epoch's record as it is known by then, not as it was decided from. */
+    COMPARE_NEWER_RECORD;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);
@@ -104,6 +107,10 @@ enum Mutant {
     /** Of the quorum whose ID the status has. */
     Optional<String> recalls(Optional<String> quorum) {
         return is(FORGET_QUORUM) ? Optional.empty() : quorum;
+    }
+
+    QuorumReading actsOn(QuorumReading decidedFrom, QuorumReading now) {
+        return is(COMPARE_NEWER_RECORD) ? now : decidedFrom;
     }
 
     Optional<Boolean> sealed(boolean ended) {

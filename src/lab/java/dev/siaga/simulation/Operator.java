@@ -1,6 +1,7 @@
 package dev.siaga.simulation;
 
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.primacy.ActsOf;
 import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.FailoverDecider;
@@ -11,7 +12,7 @@ import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * One replica of a city's operator: the product's classes, driven by loops with the product's periods. The order of a reconciliation and the
@@ -22,6 +23,7 @@ final class Operator {
     private static final long READ = 500 * World.MS;
     private static final long AGAIN = 500 * World.MS;
     private static final long SOON = 150 * World.MS;
+    private static final long HELD_UP = 4 * World.S;
     private static final int STEPS = 4;
 
     private final SimEstate estate;
@@ -31,9 +33,12 @@ final class Operator {
     Process process;
     boolean leads;
     long skew;
+    /** Its deciding thread gets no processor between a decision and the act, while its other threads go on. */
+    boolean heldUp;
+
     private boolean powered = true;
     private Replica replica;
-    private Function<FailoverDecision, Optional<String>> acts;
+    private BiFunction<QuorumReading, FailoverDecision, Optional<String>> acts;
     private FailoverDecision last;
     /** Of the first one of a history nothing depends on how soon it renews. */
     private boolean looked = true;
@@ -186,17 +191,22 @@ final class Operator {
     }
 
     private Optional<Step> step() {
+        QuorumReading basis = runtime().reading();
         Snapshot seen = mutant.sees(runtime().snapshot(process.now()));
         FailoverDecision decision = mutant.decides(seen, FailoverDecider.decide(seen));
         if (runtime().looks().awaitsCloseLook(decision.settled())) {
             return Optional.empty();
+        }
+        if (heldUp && !(decision instanceof FailoverDecision.Hold)) {
+            estate.world.running.sleep(estate.world.between(0, HELD_UP));
         }
         estate.witness.decided(city, decision);
         if (last == null || last.getClass() != decision.getClass() || last.reason() != decision.reason()) {
             estate.world.trace(() -> process.name + " " + decision);
         }
         last = decision;
-        return Optional.of(new Step(seen, decision, acts.apply(decision)));
+        return Optional.of(new Step(
+                seen, decision, acts.apply(mutant.actsOn(basis, runtime().reading()), decision)));
     }
 
     /** The highest epoch survives in the policy's status, and which quorum the city goes by. */

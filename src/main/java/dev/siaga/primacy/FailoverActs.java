@@ -9,6 +9,7 @@ import dev.siaga.city.PatroniMembers;
 import dev.siaga.city.PatroniNotes;
 import dev.siaga.city.Recloning;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.quorum.Moves;
 import dev.siaga.rules.failover.Divergence;
 import dev.siaga.rules.failover.EpochRecord;
@@ -85,13 +86,14 @@ class FailoverActs {
                 && !adoptions.begin(estate.key(), estate.clock().nanoTime());
     }
 
-    Optional<String> perform(EstateRuntime estate, FailoverDecision decision) {
+    /** @param basis what the quorum had said before the decision was made: another thread may have read on since */
+    Optional<String> perform(EstateRuntime estate, QuorumReading basis, FailoverDecision decision) {
         return switch (decision) {
             case FailoverDecision.Hold h -> whileWaiting(estate, h.reason());
             case FailoverDecision.AwaitFence a -> streamEnd.beforeLong(estate, a.remaining());
             case Contend c ->
                 unless(
-                        primacy.contend(estate, c.epoch(), c.reason().word()),
+                        primacy.contend(estate, basis, c.epoch(), c.reason().word()),
                         "the epoch could not be won: another city may have it");
             case Promote p -> promote(estate, p);
             case Serve s -> {
@@ -120,7 +122,7 @@ class FailoverActs {
                         "not every Pod is on its way out yet: their Nodes may be gone, or they carry the scope's label and not Patroni's annotation 'status': then take that label off what is no member");
             case Release r ->
                 unless(primacy.release(estate, r.epoch(), r.fenced()), "the quorum did not take the key back");
-            case Follow f -> follow(estate, f);
+            case Follow f -> follow(estate, basis, f);
             case FailoverDecision.Reclone r -> reclone(estate, r);
             case FailoverDecision.CloneAnew ignored -> {
                 recloning.forgetCluster(estate.local());
@@ -133,7 +135,7 @@ class FailoverActs {
             case FailoverDecision.WriteReceipts w -> {
                 serving(estate, w.epoch());
                 yield unless(
-                        primacy.receipts(estate, w.epoch(), w.receipts()),
+                        primacy.receipts(estate, basis, w.epoch(), w.receipts()),
                         "the quorum did not take it: the epoch's record has changed meanwhile");
             }
             case FailoverDecision.StopReceiving _ ->
@@ -175,9 +177,10 @@ class FailoverActs {
         label.hasten(estate);
     }
 
-    private Optional<String> follow(EstateRuntime estate, Follow f) {
+    private Optional<String> follow(EstateRuntime estate, QuorumReading basis, Follow f) {
         return told(estate, f.epoch(), f.divergence())
                 .or(() -> unless(standingBy.mayTurn(estate), ANOTHER_WROTE))
+                .or(() -> StreamEnd.takeBack(estate, basis))
                 .or(() -> standBehind(estate, f.upstream(), f.slot()));
     }
 

@@ -6,6 +6,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.FirstLook;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.fence.Retirement;
 import dev.siaga.fence.Retirement.Progress;
 import dev.siaga.operator.AppliedCondition;
@@ -174,6 +175,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
 
     /** Empty while a look is awaited: not all members were asked before something is to be done, or none since Patroni was told to promote. */
     private Optional<Step> step(FailoverPolicy policy, EstateRuntime estate) {
+        QuorumReading basis = estate.reading();
         Snapshot seen = estate.snapshot(estate.clock().now());
         FailoverDecision decision = FailoverDecider.decide(seen);
         if (estate.looks().awaitsCloseLook(decision.settled())
@@ -186,7 +188,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             return Optional.empty();
         }
         Optional<String> obstacle =
-                passedOver ? Optional.of("other estates are taken up first") : perform(policy, estate, decision);
+                passedOver ? Optional.of("other estates are taken up first") : perform(policy, estate, basis, decision);
         if (decision instanceof Promote && obstacle.isEmpty()) {
             estate.looks().promoted();
         }
@@ -203,10 +205,11 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     }
 
     /** What is refused is an obstacle like any other: the next decision is made from what is so then. */
-    private Optional<String> perform(FailoverPolicy policy, EstateRuntime estate, FailoverDecision decision) {
+    private Optional<String> perform(
+            FailoverPolicy policy, EstateRuntime estate, QuorumReading basis, FailoverDecision decision) {
         String act = "what was decided";
         try {
-            Optional<String> obstacle = acts.perform(estate, decision);
+            Optional<String> obstacle = acts.perform(estate, basis, decision);
             refusals().taken(Whose.of(policy), act);
             return obstacle;
         } catch (RuntimeException e) {

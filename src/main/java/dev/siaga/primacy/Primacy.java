@@ -50,8 +50,10 @@ public class Primacy {
     /**
      * Tries to win an epoch: nobody holds primacy, or nobody receives from who does, and the epoch's record is still the one the decision was made from.
      * Who doesn't know what it stands on can't tell what others may keep.
+     *
+     * @param seen what the quorum had said before that was decided. What it has said since may be another city's win
      */
-    public boolean contend(EstateRuntime estate, long epoch, String reason) {
+    public boolean contend(EstateRuntime estate, QuorumReading seen, long epoch, String reason) {
         Optional<Sessions.Proof> session = session(estate);
         Optional<String> system = estate.evidence().systemIdentifier();
         boolean placed =
@@ -59,7 +61,6 @@ public class Primacy {
         if (session.isEmpty() || system.isEmpty() || !placed) {
             return false;
         }
-        QuorumReading seen = estate.reading();
         EstateKey key = estate.key();
         EpochRecord won = QuorumWrites.first(estate, epoch, system.get());
         List<PositionHistory.Past> before =
@@ -188,9 +189,8 @@ public class Primacy {
                 .flatMap(e -> e.receipts().leader(estate.self()));
     }
 
-    /** Writes down who has an epoch's commits, or that its holder is suspected: over the record that was read, so that a holder which renews comes first. */
-    public boolean receipts(EstateRuntime estate, long epoch, Receipts receipts) {
-        QuorumReading seen = estate.reading();
+    /** Writes down who has an epoch's commits, or that its holder is suspected: over the record that this was decided from, so that a holder which renews comes first. */
+    public boolean receipts(EstateRuntime estate, QuorumReading seen, long epoch, Receipts receipts) {
         EstateKey key = estate.key();
         return seen.epoch()
                 .filter(e -> e.epoch() == epoch)

@@ -3,6 +3,7 @@ package dev.siaga.primacy;
 import dev.siaga.adapter.patroni.ConfigPatch;
 import dev.siaga.city.PatroniNotes;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.StreamSight;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Member;
@@ -41,6 +42,25 @@ record StreamEnd(PatroniChanges changes, PatroniNotes notes) {
                 && estate.snapshot(estate.clock().now()).streams().settled().isEmpty();
         return primary.filter(_ -> due)
                 .flatMap(name -> loops(estate, name, lock -> estate.streams().named(name, lock)));
+    }
+
+    /**
+     * Comes before a city follows another one again. If a suspicion has come since that was decided, a beacon may have
+     * answered it already, and another city may win by that answer. Then this one must go on receiving nothing.
+     */
+    static Optional<String> takeBack(EstateRuntime estate, QuorumReading basis) {
+        estate.streams().listens(); // first, so that no beacon answers a suspicion that comes later
+        return suspicion(estate.reading())
+                .filter(now -> !suspicion(basis).equals(Optional.of(now)))
+                .map(_ -> "the holder has been suspected meanwhile");
+    }
+
+    private record Suspicion(long epoch, int number) {}
+
+    private static Optional<Suspicion> suspicion(QuorumReading reading) {
+        return reading.epoch()
+                .filter(last -> last.receipts().suspected())
+                .map(last -> new Suspicion(last.epoch(), last.receipts().suspicions()));
     }
 
     /** Has Patroni make one loop after the other, until enough are counted. */

@@ -2,15 +2,17 @@ package dev.siaga.primacy;
 
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.city.MakersResource;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.FailoverDecision;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** The product's acts, for a replica that the simulation made. */
 public final class ActsOf {
     private ActsOf() {}
 
-    public static Function<FailoverDecision, Optional<String>> replica(Replica replica, PatroniClient patroni) {
+    public static BiFunction<QuorumReading, FailoverDecision, Optional<String>> replica(
+            Replica replica, PatroniClient patroni) {
         var acts = new FailoverActs(
                 replica.primacy(),
                 replica.standingBy(),
@@ -22,6 +24,6 @@ public final class ActsOf {
                 replica.recloning(),
                 replica.adoptions(),
                 replica.notes());
-        return decision -> acts.perform(replica.runtime(), decision);
+        return (basis, decision) -> acts.perform(replica.runtime(), basis, decision);
     }
 }

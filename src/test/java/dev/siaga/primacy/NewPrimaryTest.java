@@ -61,7 +61,7 @@ class NewPrimaryTest {
     }
 
     private void waits() {
-        acts().perform(jakarta, new Hold(Reason.AWAITING_LOCAL_PRIMARY, "no running primary yet"));
+        acts().perform(jakarta, jakarta.reading(), new Hold(Reason.AWAITING_LOCAL_PRIMARY, "no running primary yet"));
     }
 
     private void seen(Member.Role role) {
