@@ -24,6 +24,9 @@ final class EstateFloors {
     /** How often somebody has set a raised floor back, and when last. */
     private record Reset(int times, Instant at) {}
 
+    /** One who needs room, and what makes it. */
+    private record Claim(Scale scale, String who) {}
+
     /** What was changed: the floor before and now. */
     record Change(Seen seen, int from, int to) {}
 
@@ -32,7 +35,7 @@ final class EstateFloors {
     private final String namespace;
     private final String owner;
     private final Duration step;
-    private final Map<String, Floor> floors = new HashMap<>();
+    private final Map<Claim, Floor> floors = new HashMap<>();
     private final Map<Scale, Reset> resets = new HashMap<>();
     private Optional<Book> book = Optional.empty();
 
@@ -86,7 +89,7 @@ final class EstateFloors {
         Optional<FloorNote> stored =
                 Optional.ofNullable(book.orElseThrow().notes().get(bare));
         if (seen.isEmpty() || seen.get().off()) {
-            floors.keySet().removeAll(wanted.keySet());
+            floors.keySet().removeIf(claim -> claim.scale().equals(bare));
             stored.ifPresent(_ -> write(bare, FloorNote.begun(0)));
             return Optional.empty();
         }
@@ -94,7 +97,7 @@ final class EstateFloors {
         FloorNote before = stored.map(note -> note.seen(actual)).orElseGet(() -> FloorNote.begun(actual));
         stored.filter(note -> actual < note.set() && !note.equals(before))
                 .ifPresent(_ -> resets.merge(bare, new Reset(1, now), (last, _) -> new Reset(last.times() + 1, now)));
-        FloorNote next = claimed(before, wanted, now);
+        FloorNote next = claimed(bare, before, wanted, now);
         boolean needed = wanted.values().stream().anyMatch(need -> need > actual);
         if (next.floor() > actual && (!needed || waits(bare, now))) {
             if (!Optional.of(next).equals(stored)) {
@@ -122,14 +125,18 @@ final class EstateFloors {
         book = Optional.of(notes.write(namespace, before, scale, note));
     }
 
-    private FloorNote claimed(FloorNote before, Map<String, Integer> wanted, Instant now) {
+    private FloorNote claimed(Scale scale, FloorNote before, Map<String, Integer> wanted, Instant now) {
         Set<String> all = new TreeSet<>(wanted.keySet());
         before.claims().keySet().stream().filter(who -> who.startsWith(owner)).forEach(all::add);
         FloorNote next = before;
         for (String who : all) {
-            Floor last = floors.getOrDefault(who, new Floor(before.claims().getOrDefault(who, before.found()), now));
+            Claim claim = new Claim(scale, who);
+            // Without a claim nothing is held: what was found the last time may have been changed since.
+            Floor last = before.claims().containsKey(who)
+                    ? floors.getOrDefault(claim, new Floor(before.claims().get(who), now))
+                    : new Floor(before.found(), now);
             Floor floor = last.next(before.found(), wanted.getOrDefault(who, 0), step, now);
-            floors.put(who, floor);
+            floors.put(claim, floor);
             next = next.claimed(who, floor.held());
         }
         return next;

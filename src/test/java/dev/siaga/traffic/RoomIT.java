@@ -116,6 +116,22 @@ class RoomIT {
     }
 
     @Test
+    void what_was_found_the_last_time_doesnt_count_for_the_next_guests() {
+        scaleBy(AUTOSCALER);
+        autoscaler().patch(MERGE, "{\"spec\":{\"minReplicas\":40,\"maxReplicas\":50}}");
+        awaitCondition("True EnoughReplicas");
+        bandung("NONE");
+        awaitCondition("False Scaling");
+        bandung("MAIN");
+        awaitCondition("True EnoughReplicas");
+        autoscaler().patch(MERGE, "{\"spec\":{\"minReplicas\":2}}");
+
+        bandung("NONE");
+
+        assertEquals(7, soon().until(this::minReplicas, floor -> floor != 2));
+    }
+
+    @Test
     void who_resets_the_floor_is_left_to_it_for_a_minute_and_told_which_field_to_ignore() {
         scaleBy(AUTOSCALER);
         awaitCondition("True EnoughReplicas");
