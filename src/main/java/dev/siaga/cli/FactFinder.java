@@ -7,6 +7,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.cli.doctor.Finding;
 import dev.siaga.cli.doctor.Known;
+import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
 import dev.siaga.estate.LocalCity;
@@ -15,6 +16,7 @@ import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -107,6 +111,7 @@ final class FactFinder {
                 pods instanceof Known.Seen<List<Pod>>(List<Pod> seen)
                         ? known(() -> budget(seen))
                         : Known.hidden("the members can't be seen"),
+                known(() -> hindered(Entrances.names(key, usable.traffic()))),
                 conditions(),
                 systems(),
                 known(this::succession),
@@ -198,6 +203,15 @@ final class FactFinder {
                                 pod.getMetadata().getLabels())))
                 .map(budget -> budget.getMetadata().getName())
                 .toList());
+    }
+
+    private SortedMap<String, String> hindered(List<String> services) {
+        SortedMap<String, String> hindered = new TreeMap<>();
+        cluster.all(Service.class).stream()
+                .filter(service -> services.contains(service.getMetadata().getName()))
+                .forEach(service -> Entrances.hindrance(service)
+                        .ifPresent(why -> hindered.put(service.getMetadata().getName(), why)));
+        return hindered;
     }
 
     private Map<String, Facts.Condition> conditions() {

@@ -2,6 +2,7 @@ package dev.siaga.estate;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.operator.Refusals.Whose;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
@@ -80,6 +81,12 @@ public record EstateKey(String namespace, String policy) {
     /** The labels of what Siaga makes for this estate. */
     public Map<String, String> labels() {
         return Map.of("app.kubernetes.io/managed-by", "siaga", "siaga.dev/policy", policy);
+    }
+
+    /** Whether an object has these labels. */
+    public boolean marks(HasMetadata object) {
+        Map<String, String> found = object.getMetadata().getLabels();
+        return found != null && found.entrySet().containsAll(labels().entrySet());
     }
 
     /** Its policy tells what is refused. */

@@ -20,9 +20,12 @@ public record Refusal(String what, String why, boolean decided) {
             Set.of(HttpURLConnection.HTTP_CONFLICT, HttpURLConnection.HTTP_NOT_FOUND, TOO_MANY_REQUESTS);
 
     static Refusal of(String what, Throwable failure) {
-        return failure instanceof KubernetesClientException e
-                ? new Refusal(what, words(e), answered(e) && e.getCode() < 500 && !PASSING.contains(e.getCode()))
-                : new Refusal(what, failure.toString(), true);
+        return switch (failure) {
+            case KubernetesClientException e ->
+                new Refusal(what, words(e), answered(e) && e.getCode() < 500 && !PASSING.contains(e.getCode()));
+            case Declined declined -> new Refusal(what, declined.getMessage(), true);
+            default -> new Refusal(what, failure.toString(), true);
+        };
     }
 
     /** The API server's own words, or why none came: what the client adds is for programmers. */

@@ -104,7 +104,7 @@ public class Refusals {
     /** Remembers that a step was refused; one log line for each thing that is said of it. */
     public Refusal refused(Whose whose, String what, Throwable why) {
         Refusal refusal = Refusal.of(what, why);
-        remember(whose, refusal, why instanceof KubernetesClientException ? null : why);
+        remember(whose, refusal, why instanceof KubernetesClientException || why instanceof Declined ? null : why);
         return refusal;
     }
 

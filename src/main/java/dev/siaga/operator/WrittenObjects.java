@@ -2,8 +2,9 @@ package dev.siaga.operator;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -19,9 +20,25 @@ public final class WrittenObjects {
     }
 
     public void apply(String whole, HasMetadata part) {
-        HasMetadata now = client.client().resource(part).patch(Apply.AS_SIAGA);
+        keep(whole, client.client().resource(part).patch(Apply.AS_SIAGA));
+    }
+
+    /** A part that is as it should be already. */
+    public void keep(String whole, HasMetadata part) {
         written.computeIfAbsent(whole, _ -> new ConcurrentHashMap<>())
-                .put(part.getKind() + "/" + part.getMetadata().getName(), now);
+                .put(part.getKind() + "/" + part.getMetadata().getName(), part);
+    }
+
+    /** The object of this kind and name as it is now. Empty where there is none, or Siaga may not look. */
+    public <T extends HasMetadata> Optional<T> read(T like) {
+        try {
+            return Optional.ofNullable(client.client().resource(like).get());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     public void forget(String whole) {
@@ -36,11 +53,10 @@ public final class WrittenObjects {
 
     private boolean unchanged(HasMetadata before) {
         try {
-            HasMetadata now = client.client().resource(before).get();
-            return now != null
-                    && Objects.equals(
-                            now.getMetadata().getResourceVersion(),
-                            before.getMetadata().getResourceVersion());
+            return read(before)
+                    .map(now -> now.getMetadata().getResourceVersion())
+                    .filter(version -> version.equals(before.getMetadata().getResourceVersion()))
+                    .isPresent();
         } catch (KubernetesClientException _) {
             return false;
         }

@@ -26,4 +26,12 @@ final class PodAddresses {
                 .map(ip -> new Address(ip, port, place))
                 .toList();
     }
+
+    /** Whether it was a Pod's address, and none of these has it any more. Nobody answers there, or a stranger. */
+    static boolean left(Address address, List<Pod> pods) {
+        return address.place().isPresent()
+                && pods.stream()
+                        .flatMap(pod -> of(pod, address.port()).stream())
+                        .noneMatch(address::equals);
+    }
 }

@@ -10,6 +10,7 @@ import dev.siaga.estate.TrafficPlan;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Scale;
 import dev.siaga.operator.Chores;
+import dev.siaga.operator.Declined;
 import dev.siaga.operator.Lead;
 import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
@@ -151,7 +152,7 @@ public class RoomKeeper {
                                     new Limit(
                                             objects.read(estate.key().namespace(), scale)
                                                     .orElseThrow(
-                                                            () -> new IllegalStateException(
+                                                            () -> new Declined(
                                                                     "there is none: correct scale of the service in spec.services"))
                                                     .most(),
                                             now)));

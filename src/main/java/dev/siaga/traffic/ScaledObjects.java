@@ -1,6 +1,7 @@
 package dev.siaga.traffic;
 
 import dev.siaga.estate.TrafficPlan.Scale;
+import dev.siaga.operator.Declined;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.ScaleBuilder;
@@ -136,7 +137,7 @@ class ScaledObjects {
                         one.getKind().equals(scale.kind()) && !one.getName().contains("/"))
                 .map(one -> one.getName())
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException(
+                .orElseThrow(() -> new Declined(
                         "this cluster has no %s of %s: correct scale.kind and scale.apiVersion of the CityCluster's service"
                                 .formatted(scale.kind(), apiVersion)));
     }

@@ -2,6 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
+import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
@@ -125,7 +126,7 @@ public class ServiceRouting {
         if (seen == null || seen.health().serving().isEmpty()) {
             return;
         }
-        Entrance own = new Entrance(estate.key(), service.name() + "-local", PORT, service.port());
+        Entrance own = new Entrance(estate.key(), Entrances.local(service.name()), PORT, service.port());
         Entrance users = new Entrance(estate.key(), service.name(), PORT, service.port());
         slices.lead(own, seen.ownMainFirst());
         slices.lead(users, EstateRouting.entrance(route, seen, service.name(), estate.plan()));

@@ -2,6 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.traffic.Slices.Entrance;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A Service without a selector and the EndpointSlices behind it, as Siaga wants them. */
 final class SliceManifest {
@@ -29,6 +31,10 @@ final class SliceManifest {
 
         static Family of(Address address) {
             return address.host().contains(":") ? IPV6 : IPV4;
+        }
+
+        static Family of(EndpointSlice slice) {
+            return IPV6.word.equals(slice.getAddressType()) ? IPV6 : IPV4;
         }
 
         Family other() {
@@ -56,6 +62,23 @@ final class SliceManifest {
                 .endPort()
                 .endSpec()
                 .build();
+    }
+
+    /** Whether a Service has the labels and the port that Siaga gives it. */
+    static boolean holds(Service found, Entrance entrance) {
+        return entrance.estate().marks(found)
+                && found.getSpec().getPorts().stream()
+                        .anyMatch(port -> entrance.portName().equals(port.getName())
+                                && port.getPort() == entrance.port()
+                                && "TCP".equals(port.getProtocol()));
+    }
+
+    /** The names of the Pods in a slice. */
+    static Stream<String> pods(EndpointSlice slice) {
+        return Stream.ofNullable(slice.getEndpoints())
+                .flatMap(List::stream)
+                .flatMap(endpoint -> Stream.ofNullable(endpoint.getTargetRef()))
+                .map(ObjectReference::getName);
     }
 
     static EndpointSlice slice(Entrance entrance, String name, Family family, List<Address> targets) {

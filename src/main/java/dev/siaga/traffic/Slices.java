@@ -1,14 +1,18 @@
 package dev.siaga.traffic;
 
+import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.operator.AtOnce;
+import dev.siaga.operator.Declined;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
 import dev.siaga.operator.WrittenObjects;
 import dev.siaga.traffic.SliceManifest.Family;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -19,7 +23,12 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Services without a selector and the EndpointSlices behind them. Writes only what changed, also what somebody else
@@ -49,7 +58,7 @@ class Slices {
     /** A Service of an estate: its name after the estate's, and its one port. */
     record Entrance(EstateKey estate, String suffix, String portName, int port) {
         String name() {
-            return estate.policy() + "-" + suffix;
+            return Entrances.name(estate, suffix);
         }
 
         private String key() {
@@ -100,10 +109,10 @@ class Slices {
         String service = "Service " + entrance.name();
         String slice = "EndpointSlice " + entrance.name();
         Applied before = applied.get(entrance.key());
-        if (before != null
-                && before.targets().equals(found)
-                && !refusals.dueAgain(whose, service, AGAIN)
-                && stands(entrance, before)) {
+        if (before != null && before.targets().equals(found) && stands(entrance, before)) {
+            if (refusals.dueAgain(whose, service, AGAIN)) {
+                refusals.guard(whose, service, () -> keepService(entrance));
+            }
             return true;
         }
         if (refusals.refusedWithin(whose, slice, AGAIN)) {
@@ -111,8 +120,35 @@ class Slices {
         }
         // Where the Service is there, its slice alone leads clients to the primary, and they wait for that.
         boolean leads = refusals.guard(whose, slice, () -> write(entrance, found));
-        refusals.guard(whose, service, () -> written.apply(entrance.key(), SliceManifest.service(entrance)));
+        refusals.guard(whose, service, () -> keepService(entrance));
         return leads;
+    }
+
+    /** One that leads by other means than Siaga's slices is somebody's own: to rename its port could cut off its clients. */
+    private void keepService(Entrance entrance) {
+        Service wanted = SliceManifest.service(entrance);
+        Optional<Service> found = written.read(wanted);
+        Optional<String> hindrance = found.flatMap(Entrances::hindrance);
+        if (hindrance.isPresent()) {
+            throw new Declined(hindrance.get());
+        }
+        found.filter(service -> SliceManifest.holds(service, entrance))
+                .ifPresentOrElse(
+                        service -> written.keep(entrance.key(), service), () -> written.apply(entrance.key(), wanted));
+    }
+
+    /** The Pods to which a Service leads, as the API server says: another replica may have led it there. */
+    Set<String> pods(Entrance entrance) {
+        Optional<EndpointSlice> first = read(entrance, entrance.name());
+        Optional<EndpointSlice> second = first.flatMap(slice ->
+                read(entrance, SliceManifest.second(entrance, Family.of(slice).other())));
+        return Stream.concat(first.stream(), second.stream())
+                .flatMap(SliceManifest::pods)
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<EndpointSlice> read(Entrance entrance, String name) {
+        return written.read(SliceManifest.slice(entrance, name, Family.IPV4, List.of()));
     }
 
     private boolean stands(Entrance entrance, Applied before) {
@@ -127,11 +163,11 @@ class Slices {
         return stands;
     }
 
-    /** A slice of which this replica doesn't know where it leads stays as it is. */
-    void leadNowhere(Entrance entrance) {
+    /** Takes addresses out. A slice of which this replica doesn't know where it leads stays as it is. */
+    void takeOut(Entrance entrance, Predicate<Address> which) {
         Applied before = applied.get(entrance.key());
-        if (before != null && !before.targets().isEmpty()) {
-            write(entrance, List.of());
+        if (before != null && before.targets().stream().anyMatch(which)) {
+            write(entrance, before.targets().stream().filter(which.negate()).toList());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.siaga.traffic;
 
 import dev.siaga.city.PatroniMembers;
+import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.rules.failover.Beacon;
@@ -16,24 +17,28 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Where this city's writers and readers go: the Services {@code <policy>-rw} and {@code <policy>-ro}. While nobody is
- * known to write, both stay as they are, with two exceptions for writers. They are led to the {@link NextPrimary} as
- * soon as that is known. And a primary that is lost and silent is taken out at once, so that clients are refused and
- * try again instead of waiting for an answer that doesn't come.
+ * known to write, readers stay with their members, and writers where they are, with two exceptions. They are led to the
+ * {@link NextPrimary} as soon as that is known. And a primary that is lost and silent is taken out at once, so that
+ * clients are refused and try again instead of waiting for an answer that doesn't come. For the same reason an address
+ * that its Pod has left is taken out of both.
  */
 @Singleton
 public class TrafficSlices {
     private static final int POSTGRESQL = 5432;
 
     private final Slices slices;
+    private final ReaderSlices readers;
     private final HostNames names;
     private final PatroniMembers members;
 
     TrafficSlices(Slices slices, HostNames names, PatroniMembers members) {
         this.slices = slices;
+        this.readers = new ReaderSlices(slices);
         this.names = names;
         this.members = members;
     }
@@ -43,21 +48,49 @@ public class TrafficSlices {
         Snapshot seen = estate.snapshot(Instant.now());
         List<Address> next = next(estate, seen);
         if (!next.isEmpty()) {
-            slices.lead(entrance(estate, "rw"), next);
+            slices.lead(entrance(estate, Entrances.WRITERS), next);
             return Optional.empty();
         }
-        if (seen.lastHolderSilent() || seen.holderOutOfReach()) {
-            slices.leadNowhere(entrance(estate, "rw"));
-            return Optional.empty();
+        boolean lost = seen.lastHolderSilent() || seen.holderOutOfReach();
+        if (lost) {
+            slices.takeOut(entrance(estate, Entrances.WRITERS), _ -> true);
         }
-        Optional<City> writing = writing(estate);
+        Optional<City> writing = lost ? Optional.empty() : writing(estate);
         List<Address> writer = writing.map(city -> writer(estate, city)).orElse(List.of());
-        if (writer.isEmpty()) {
-            return Optional.empty();
-        }
-        boolean led = slices.lead(entrance(estate, "rw"), writer);
-        slices.lead(entrance(estate, "ro"), readers(estate, seen, writer));
+        boolean led = leadWriters(estate, writer);
+        leadReaders(estate, seen, writer);
         return writing.filter(_ -> led);
+    }
+
+    /** Whether they are led to this writer. */
+    private boolean leadWriters(EstateRuntime estate, List<Address> writer) {
+        Entrance entrance = entrance(estate, Entrances.WRITERS);
+        if (writer.isEmpty()) {
+            slices.takeOut(entrance, left(estate));
+            return false;
+        }
+        return slices.lead(entrance, writer);
+    }
+
+    private void leadReaders(EstateRuntime estate, Snapshot seen, List<Address> writer) {
+        Entrance entrance = entrance(estate, Entrances.READERS);
+        if (writer.isEmpty() || !inTouch(seen)) {
+            readers.stay(entrance, at(estate, Readers.running(seen)));
+            slices.takeOut(entrance, left(estate));
+        } else {
+            readers.lead(entrance, readers(estate, seen, writer));
+        }
+    }
+
+    private Predicate<Address> left(EstateRuntime estate) {
+        return address -> members.pods(estate.local())
+                .filter(pods -> PodAddresses.left(address, pods))
+                .isPresent();
+    }
+
+    /** Without the quorum, who wrote last may be gone, and so may every other city: readers must not be sent there. */
+    static boolean inTouch(Snapshot seen) {
+        return seen.quorum() instanceof Quorum.Reachable;
     }
 
     private static Entrance entrance(EstateRuntime estate, String suffix) {
@@ -85,6 +118,13 @@ public class TrafficSlices {
                 .map(upstream -> new Address(upstream.host(), upstream.port()));
     }
 
+    private List<Address> at(EstateRuntime estate, List<Member.Running> running) {
+        return running.stream()
+                .sorted(Comparator.comparing(Member.Running::name))
+                .flatMap(member -> at(estate, member))
+                .toList();
+    }
+
     /** Where a member listens: nowhere once its Pod is another than the one that was seen. */
     private Stream<Address> at(EstateRuntime estate, Member.Running member) {
         return members.pod(estate.local(), member.name()).stream()
@@ -108,15 +148,12 @@ public class TrafficSlices {
 
     /** The city's own members that are fresh enough, else those of the nearest city that lets others read, else the primary. */
     private List<Address> readers(EstateRuntime estate, Snapshot seen, List<Address> writer) {
-        List<Address> own = Readers.own(seen).stream()
-                .sorted(Comparator.comparing(Member.Running::name))
-                .flatMap(member -> at(estate, member))
-                .toList();
+        List<Address> own = at(estate, Readers.own(seen));
         return own.isEmpty()
                 ? estate.plan().neighbours().stream()
                         .filter(city -> Readers.of(seen, city.city()))
                         .flatMap(city -> city.readers().stream())
-                        .filter(readers -> !names.behind(readers).isEmpty())
+                        .filter(door -> !names.behind(door).isEmpty())
                         .findFirst()
                         .map(List::of)
                         .orElse(writer)

@@ -4,13 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.CityCluster;
-import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.lab.Force;
-import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,14 +23,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mistakes planted one by one into real objects of a city that is in order: the doctor finds each, and nothing else. */
-class DoctorIT {
-    private static final String NAMESPACE = "jakarta";
+class DoctorIT extends SpoiledCity {
     private static final EstateKey KEY = new EstateKey(NAMESPACE, CliCity.ESTATE);
 
     @TempDir
     private static Path folder;
-
-    private static CliCity city;
 
     /** A mistake, and how it is undone. */
     private record Mistake(String check, Consumer<CliCity> plant, Consumer<CliCity> heal) {
@@ -148,6 +140,10 @@ class DoctorIT {
                                         .withName("siaga-patroni")
                                         .delete(),
                                 c -> restore("RoleBinding")),
+                        new Mistake(
+                                "Service orders-ro",
+                                _ -> readers().create(),
+                                _ -> readers().delete()),
                         new Mistake("quorum", c -> reachable("False"), c -> reachable("True")),
                         new Mistake("clocks", c -> lock(Instant.now().minusSeconds(60)), c -> lock(Instant.now())))
                 .map(Arguments::of);
@@ -226,65 +222,5 @@ class DoctorIT {
                 .filter(finding -> finding.get("verdict").equals("FAULT"))
                 .map(finding -> finding.get("check"))
                 .toList();
-    }
-
-    private static void config(String part, String instead) {
-        String config = part.isEmpty() ? CliCity.CONFIG : CliCity.CONFIG.replace(part, instead);
-        annotate("orders-db-config", Map.of("config", config));
-    }
-
-    private static void lock(Instant time) {
-        annotate("orders-db", Map.of("renewTime", time.toString()));
-    }
-
-    private static void annotate(String name, Map<String, String> annotations) {
-        city.permitUntil(NAMESPACE, Instant.now().plusSeconds(13));
-        city.client().endpoints().inNamespace(NAMESPACE).withName(name).edit(object -> {
-            object.getMetadata().getAnnotations().putAll(annotations);
-            return object;
-        });
-    }
-
-    private static void failurePolicy(String policy) {
-        city.client()
-                .admissionRegistration()
-                .v1()
-                .validatingAdmissionPolicies()
-                .withName("siaga-primacy")
-                .edit(p -> {
-                    p.getSpec().setFailurePolicy(policy);
-                    return p;
-                });
-    }
-
-    private static void member(String node, String version) {
-        city.removeMember(NAMESPACE, 1);
-        city.member(NAMESPACE, 1, node, version);
-    }
-
-    private static void restore(String kind) {
-        city.load("src/test/resources/cli/estate.yaml").stream()
-                .filter(object -> object.getKind().equals(kind))
-                .forEach(object ->
-                        city.client().resource(object).inNamespace(NAMESPACE).create());
-    }
-
-    private static void secret(String patch) {
-        city.client()
-                .secrets()
-                .inNamespace(NAMESPACE)
-                .withName("orders-db-rest")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-    }
-
-    private static void reachable(String status) {
-        FailoverPolicy policy = city.policy(NAMESPACE);
-        for (Condition condition : policy.getStatus().conditions()) {
-            if (condition.getType().equals("QuorumReachable")) {
-                condition.setStatus(status);
-            }
-        }
-        HasMetadata stored = policy;
-        city.client().resource(stored).updateStatus();
     }
 }

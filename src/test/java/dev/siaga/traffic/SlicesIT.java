@@ -16,6 +16,7 @@ import dev.siaga.operator.WrittenObjects;
 import dev.siaga.traffic.SliceManifest.Family;
 import dev.siaga.traffic.Slices.Entrance;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -183,6 +184,53 @@ class SlicesIT {
         assertTrue(written.stands("seen"));
         slices.withName(entrance.name()).delete();
         assertFalse(written.stands("seen"));
+    }
+
+    @Test
+    void while_nobody_writes_readers_follow_their_members_and_get_no_other_one() {
+        Entrance entrance = entrance("ro");
+        var readers = new ReaderSlices(replica());
+        Address behind = member("db-2", "10.10.0.9");
+        readers.lead(entrance, List.of(member("db-0", "10.10.0.1"), member("db-1", "10.10.0.2")));
+
+        readers.stay(entrance, List.of(member("db-1", "10.10.0.2"), behind));
+        assertEquals(List.of("IPv4", "10.10.0.2"), told(entrance.name()));
+
+        readers.stay(entrance, List.of(behind));
+        assertEquals(List.of("IPv4", "10.10.0.2"), told(entrance.name()), "none of theirs runs");
+
+        readers.stay(entrance, List.of(member("db-0", "fd00:10::3"), behind));
+        assertEquals(List.of("IPv6", "fd00:10::3"), told(entrance.name() + ".ipv6"));
+
+        new ReaderSlices(replica()).stay(entrance, List.of(member("db-0", "10.10.0.4"), behind));
+        assertEquals(List.of("IPv4", "10.10.0.4"), told(entrance.name()), "an operator that has just started");
+    }
+
+    @Test
+    void an_address_that_its_pod_has_left_is_taken_out_and_that_of_another_city_stays() {
+        Entrance entrance = entrance("left");
+        Slices slices = replica();
+        slices.lead(
+                entrance,
+                List.of(FOUR, member("db-0", "10.10.0.1"), member("db-1", "10.10.0.2"), member("db-2", "10.10.0.3")));
+        List<Pod> now = List.of(pod("db-0", "10.10.0.1"), pod("db-1", "10.10.0.3"), pod("db-2", null));
+
+        slices.takeOut(entrance, address -> PodAddresses.left(address, now));
+
+        assertEquals(List.of("IPv4", "10.20.254.10", "10.10.0.1"), told(entrance.name()));
+    }
+
+    private static Pod pod(String name, String ip) {
+        return city.client()
+                .getKubernetesSerialization()
+                .unmarshal(
+                        "metadata: {name: %s, uid: b4c1}\nspec: {nodeName: node-1}\nstatus: {podIP: %s}"
+                                .formatted(name, ip),
+                        Pod.class);
+    }
+
+    private static Address member(String pod, String ip) {
+        return new Address(ip, 5432, Optional.of(new Place("node-1", pod, "b4c1")));
     }
 
     private static Entrance entrance(String suffix) {

@@ -40,7 +40,8 @@ public final class Doctor {
                                         "placement",
                                         members ->
                                                 placement(members, facts.owner().apart())),
-                        facts.budget().judged("disruption budget", Doctor::budget),
+                        ObjectChecks.budget(facts),
+                        ObjectChecks.services(facts),
                         facts.credentials().stream()
                                 .flatMap(secret -> SecretChecks.credentials(secret).stream())
                                 .toList(),
@@ -180,24 +181,6 @@ public final class Doctor {
                     apart));
         }
         return findings.isEmpty() ? List.of(Finding.good("placement", "each member has a place of its own")) : findings;
-    }
-
-    private static List<Finding> budget(Facts.Budget budget) {
-        String check = "disruption budget";
-        return switch (budget.names().size()) {
-            case 0 ->
-                List.of(Finding.fault(
-                        check,
-                        "no PodDisruptionBudget selects the members: a drain may take all of them",
-                        "Siaga makes <policy>-members when it may; see that its operator runs, or apply one"));
-            case 1 -> List.of(Finding.good(check, budget.names().getFirst() + " keeps members at work during drains"));
-            default ->
-                List.of(Finding.fault(
-                        check,
-                        some(budget.names())
-                                + " all select the members: the API server evicts no Pod that two budgets select",
-                        "delete all but one"));
-        };
     }
 
     private static List<Finding> systems(Map<String, String> systems) {

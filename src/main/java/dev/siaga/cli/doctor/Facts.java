@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
  * each is for. {@code conditions} are those of the policy and of the own city's CityCluster, by their types; {@code systems} PostgreSQL's system identifiers
  * by city, as far as they are known. {@code succession} is
  * who would come after the present primary. {@code unlabelled}: the command for each Secret that doesn't say yet what it is for. {@code renewal} is how long the operator takes to turn an answer of the quorum into a permit.
+ * {@code hindered}: by a Service's name, why Siaga can't lead its clients.
  */
 public record Facts(
         String city,
@@ -29,6 +30,7 @@ public record Facts(
         Known<List<String>> unlabelled,
         Map<String, String> slots,
         Known<Budget> budget,
+        Known<SortedMap<String, String>> hindered,
         Map<String, Condition> conditions,
         Map<String, String> systems,
         Known<Succession> succession,

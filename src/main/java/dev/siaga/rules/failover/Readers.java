@@ -13,11 +13,18 @@ public final class Readers {
 
     /** The members of this city that stream and have received all but what the recovery point allows to be missing. */
     public static List<Member.Running> own(Snapshot s) {
+        return running(s).stream()
+                .filter(m -> m.role() != Member.Role.PRIMARY && m.streaming())
+                .filter(m -> fresh(s, m.position()))
+                .toList();
+    }
+
+    /** The members of this city that run, however old their data is. */
+    public static List<Member.Running> running(Snapshot s) {
         return s.evidence().members().stream()
                 .filter(Member.Running.class::isInstance)
                 .map(Member.Running.class::cast)
-                .filter(m -> m.canLead() && m.role() != Member.Role.PRIMARY && m.streaming())
-                .filter(m -> fresh(s, m.position()))
+                .filter(Member.Running::canLead)
                 .toList();
     }
 
@@ -35,14 +42,10 @@ public final class Readers {
      * runs, or when another city is known to write and no member streams. Empty while nobody could look.
      */
     public static Optional<Boolean> usable(Snapshot s) {
-        if (!(s.evidence() instanceof Evidence.Observed seen)) {
+        if (!(s.evidence() instanceof Evidence.Observed)) {
             return Optional.empty();
         }
-        List<Member.Running> running = seen.members().stream()
-                .filter(Member.Running.class::isInstance)
-                .map(Member.Running.class::cast)
-                .filter(Member.Running::canLead)
-                .toList();
+        List<Member.Running> running = running(s);
         if (!(s.quorum() instanceof Quorum.Reachable q)) {
             return running.isEmpty() ? Optional.empty() : Optional.of(true);
         }

@@ -151,10 +151,11 @@ class DoctorTest extends ExaminedCity {
     void anEstateThatADryRunKeepsFromBeingGuardedHasNoFault() {
         guard = Known.seen(List.of(new Facts.GuardPart("it", State.AWAITED)));
         conditions.put("Fenced", new Facts.Condition("False", "NotGuarded", "this city has no permit yet"));
+        budget = Known.seen(new Facts.Budget(List.of()));
 
         assertEquals(List.of(), with(examine(), Verdict.FAULT));
         assertEquals(
-                List.of("fence", "fence's soundness"),
+                List.of("fence", "fence's soundness", "disruption budget"),
                 with(examine(), Verdict.ADVICE).stream().map(Finding::check).toList());
     }
 

@@ -73,6 +73,7 @@ abstract class ExaminedCity {
                 Known.seen(unlabelled),
                 Map.of("bandung", "siaga_bandung", "surabaya", "siaga_surabaya"),
                 budget,
+                Known.seen(new TreeMap<>()),
                 conditions,
                 systems,
                 succession,

@@ -37,13 +37,15 @@ class RefusedServiceIT extends FaultScenario {
         City.ALL.forEach(city -> awaitApplied(city, "True"));
     }
 
-    /** Siaga writes only what isn't as it left it. */
+    /** Siaga writes only a Service that lacks something of its own. */
     private void changeService(City city) {
         client(city)
                 .services()
                 .inNamespace(Estate.NAMESPACE)
                 .withName("orders-rw")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"labels\": {\"team\": \"orders\"}}}");
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"labels\": {\"siaga.dev/policy\": null}}}");
     }
 
     private void awaitApplied(City city, String expected) {
