@@ -119,6 +119,7 @@ public class CityPlacement {
                         members.selector(city),
                         Optional.of(city.placing().minAvailable()),
                         city.placing().repair(),
+                        estate.estate().dryRun(),
                         pods.stream().filter(CityNodes::stays).toList()));
     }
 }

@@ -2,6 +2,7 @@ package dev.siaga.placement;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.Apply;
+import dev.siaga.operator.Declined;
 import dev.siaga.operator.Watched;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -12,14 +13,13 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpecBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * The PodDisruptionBudgets of the own city. The Eviction API refuses everything while two budgets select one Pod, so Siaga's makes way for one that
- * somebody else has made.
+ * somebody else has made. If two groups have the same Pods, the budget whose name comes first stays.
  */
 @Singleton
 class DisruptionBudgets {
@@ -36,12 +36,13 @@ class DisruptionBudgets {
     }
 
     private List<PodDisruptionBudget> ensure(Group group, OwnerReference owner, List<PodDisruptionBudget> all) {
-        Optional<PodDisruptionBudget> own = all.stream()
-                .filter(budget -> isOf(budget, group.estate())
-                        && budget.getMetadata().getName().equals(group.budgetName()))
+        Optional<PodDisruptionBudget> named = all.stream()
+                .filter(budget -> budget.getMetadata().getName().equals(group.budgetName()))
                 .findFirst();
+        Optional<PodDisruptionBudget> own = named.filter(group.estate()::marks);
         List<PodDisruptionBudget> others = all.stream()
-                .filter(budget -> own.filter(budget::equals).isEmpty())
+                .filter(budget -> own.filter(mine -> budget.equals(mine) || comesLater(budget, group))
+                        .isEmpty())
                 .filter(budget -> group.pods().stream()
                         .anyMatch(pod -> Labels.match(
                                 budget.getSpec().getSelector(),
@@ -55,16 +56,21 @@ class DisruptionBudgets {
         if (own.isPresent() && same(own.get().getSpec(), wanted)) {
             return List.of(own.get());
         }
-        return group.wantsBudget()
-                ? List.of(client.resource(budget(group, wanted, owner)).patch(Apply.AS_SIAGA))
-                : own.map(List::of).orElse(List.of());
+        boolean taken = named.isPresent() && own.isEmpty();
+        if (!group.wantsBudget() || taken && group.pods().isEmpty()) {
+            return own.map(List::of).orElse(List.of());
+        }
+        if (taken) {
+            throw new Declined("somebody else's has this name, and selects none of these Pods: rename or delete it");
+        }
+        return List.of(client.resource(budget(group, wanted, owner)).patch(Apply.AS_SIAGA));
     }
 
     /** Deletes the own budgets of an estate that no group wants any longer. */
     void tidy(EstateKey estate, Set<String> wanted) {
         in(estate).stream()
                 .flatMap(List::stream)
-                .filter(budget -> isOf(budget, estate)
+                .filter(budget -> estate.marks(budget)
                         && !wanted.contains(budget.getMetadata().getName()))
                 .forEach(budget -> client.resource(budget).delete());
     }
@@ -76,10 +82,9 @@ class DisruptionBudgets {
         return watched.in(estate.namespace());
     }
 
-    private static boolean isOf(PodDisruptionBudget budget, EstateKey estate) {
-        Map<String, String> labels =
-                Objects.requireNonNullElse(budget.getMetadata().getLabels(), Map.of());
-        return labels.entrySet().containsAll(estate.labels().entrySet());
+    /** Whether it is that of another group, which makes way for this one's. */
+    private static boolean comesLater(PodDisruptionBudget budget, Group group) {
+        return group.estate().marks(budget) && budget.getMetadata().getName().compareTo(group.budgetName()) > 0;
     }
 
     private static boolean same(PodDisruptionBudgetSpec live, PodDisruptionBudgetSpec wanted) {

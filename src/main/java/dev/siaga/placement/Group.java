@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param selector the labels of its Pods, and of nobody else's
  * @param minAvailable how many of them an eviction must leave at work; empty when they may go one at a time
  * @param repair whether a Pod may be evicted for the rule's sake
+ * @param dryRun whether its policy forbids every change
  */
 record Group(
         EstateKey estate,
@@ -20,6 +21,7 @@ record Group(
         Map<String, String> selector,
         Optional<Integer> minAvailable,
         boolean repair,
+        boolean dryRun,
         List<Pod> pods) {
     Group {
         pods = List.copyOf(pods);
@@ -31,6 +33,6 @@ record Group(
 
     /** A budget for a single instance would forbid nothing, or every drain. */
     boolean wantsBudget() {
-        return minAvailable.isPresent() || pods.size() > 1;
+        return !dryRun && (minAvailable.isPresent() || pods.size() > 1);
     }
 }

@@ -116,6 +116,7 @@ class ServiceGroups {
                 selection.labels(),
                 Optional.empty(),
                 estate.local().placing().repair(),
+                estate.estate().dryRun(),
                 staying);
         List<Placed> placed = staying.stream()
                 .map(pod -> nodes.placed(pod, key, standing(pod)))

@@ -15,6 +15,7 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.traffic.PublicNamesIT",
             "dev.siaga.traffic.RoomIT",
             "dev.siaga.app.RefusedWritesIT",
+            "dev.siaga.app.OthersObjectsIT",
             "dev.siaga.app.NarrowRightsIT"
         })
 class EstatesIT {}

@@ -122,7 +122,7 @@ class GroupKeeperTest {
     private Standing follow(Look... looks) {
         Iterator<Look> next = List.of(looks).iterator();
         Group group = new Group(
-                new EstateKey("shop", "orders"), "members", MEMBERS, Optional.of(1), true, List.of(pod("db-1")));
+                new EstateKey("shop", "orders"), "members", MEMBERS, Optional.of(1), true, false, List.of(pod("db-1")));
         return new GroupKeeper(client, new Budgets(), new RoomyNode(), new Announcer(client), refusals)
                 .follow(city, group, next::next, Optional.of(Repairs.none(NOON.minusSeconds(60))), NOON);
     }
