@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 final class Counter {
     private static final Pattern SELECTOR =
             Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]*\\s*(\\{.*})?|\\{.*}", Pattern.DOTALL);
+    private static final Pattern TEMPLATE = Pattern.compile("\\{\\{\\s*\\.window\\s*}}");
     private static final Pattern SUM = Pattern.compile("sum\\s*((by|without)\\s*\\([^)]*\\)\\s*)?\\(");
     private static final Pattern RATE = Pattern.compile("(rate|increase|irate)\\s*\\(");
     private static final Pattern RANGE = Pattern.compile("\\s*\\[[^\\]]*]$");
@@ -28,7 +29,16 @@ final class Counter {
         }
         String series =
                 RANGE.matcher(inside(RATE, text).orElse(text)).replaceAll("").strip();
-        return SELECTOR.matcher(series).matches() && oneSelector(series) ? Optional.of(series) : Optional.empty();
+        // Where Sloth puts the window into a name, as in errors:rate{{.window}}, the series are rates already.
+        boolean counter = !TEMPLATE.matcher(series).find();
+        return counter && SELECTOR.matcher(series).matches() && oneSelector(series)
+                ? Optional.of(series)
+                : Optional.empty();
+    }
+
+    /** Whether it asks for a rate or an increase, so that what it reads is a counter whatever it answers. */
+    static boolean rated(String query) {
+        return RATE.matcher(query).find();
     }
 
     /** The selector of what is taken away from the whole, as in {@code all - good}. */

@@ -2,8 +2,10 @@ package dev.siaga.cli.imports;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -23,10 +25,18 @@ public record ImportedLevels(List<Map<String, Object>> manifests, List<String> l
     static final class Harvest {
         private final List<Map<String, Object>> manifests = new ArrayList<>();
         private final List<String> lost = new ArrayList<>();
+        private final Set<String> names = new HashSet<>();
         private boolean complete = true;
 
+        /** Of two with one name, kubectl would apply the second over the first. */
         void level(LevelDraft draft) {
-            manifests.add(draft.manifest());
+            if (names.add(draft.identity())) {
+                manifests.add(draft.manifest());
+            } else {
+                refused(
+                        draft.origin(),
+                        "an earlier one is called %s too: rename one of them".formatted(draft.identity()));
+            }
         }
 
         void lost(String path, String why) {

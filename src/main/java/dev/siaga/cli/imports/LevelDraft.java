@@ -21,6 +21,7 @@ final class LevelDraft {
 
     private final Map<String, Object> metadata = new LinkedHashMap<>();
     private final Map<String, Object> spec = new LinkedHashMap<>();
+    private final String origin;
     private final String prometheus;
 
     LevelDraft(String name, String service, BigDecimal objective, String prometheus) {
@@ -28,7 +29,18 @@ final class LevelDraft {
         spec.put("service", word(service));
         spec.put("objective", number(objective.stripTrailingZeros()));
         spec.put("indicator", Map.of());
+        this.origin = name;
         this.prometheus = prometheus;
+    }
+
+    /** Its name before that was made fit for Kubernetes. */
+    String origin() {
+        return origin;
+    }
+
+    /** Its name, after its namespace if it has one. */
+    String identity() {
+        return (metadata.containsKey("namespace") ? metadata.get("namespace") + "/" : "") + metadata.get("name");
     }
 
     /** As people write it: 99, not 99.0. */

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,7 +31,11 @@ final class OpenSloReader {
         }
         document.part("metadata").ifPresent(metadata -> metadata.text("name"));
         switch (kind) {
-            case "SLO" -> document.part("spec").ifPresent(spec -> level(document, spec));
+            case "SLO" ->
+                document.part("spec")
+                        .ifPresentOrElse(
+                                spec -> level(document, spec),
+                                () -> harvest.refused(document.path("spec"), "it is missing"));
             case "SLI" -> document.part("spec").ifPresent(spec -> spec.text("description"));
             default -> {
                 document.has("spec");
@@ -72,6 +77,10 @@ final class OpenSloReader {
                             : "Siaga counts events, and there is no ratioMetric");
             return;
         }
+        if (objectives.isEmpty()) {
+            List.of("counter", "good", "bad", "total").forEach(ratio.get()::has);
+            harvest.refused(spec.path("objectives"), "there is none: add one, such as target: 0.999");
+        }
         for (Part objective : objectives) {
             Optional<BigDecimal> percent = objective
                     .text("targetPercent")
@@ -94,7 +103,6 @@ final class OpenSloReader {
     }
 
     private boolean measured(Part ratio, LevelDraft draft) {
-        ratio.text("counter");
         Optional<String> total = counter(ratio, "total");
         Optional<String> good = counter(ratio, "good");
         Optional<String> bad = counter(ratio, "bad");
@@ -110,13 +118,22 @@ final class OpenSloReader {
         return true;
     }
 
-    private static Optional<String> counter(Part ratio, String name) {
+    private Optional<String> counter(Part ratio, String name) {
+        boolean gauge = ratio.text("counter").filter("false"::equals).isPresent();
         return ratio.part(name).flatMap(metric -> metric.part("metricSource")).flatMap(source -> {
-            source.text("type");
             source.text("metricSourceRef");
-            return source.part("spec")
-                    .flatMap(spec -> spec.text("query", "promql"))
-                    .flatMap(Counter::of);
+            source.text("type")
+                    .filter(type -> !type.toLowerCase(Locale.ROOT).contains("prometheus"))
+                    .ifPresent(type -> harvest.lost(
+                            source.path("type"),
+                            "Siaga asks a Prometheus, and not %s: check the query".formatted(type)));
+            Optional<String> query = source.part("spec").flatMap(spec -> spec.text("query", "promql"));
+            if (gauge && query.filter(text -> !Counter.rated(text)).isPresent()) {
+                harvest.lost(
+                        ratio.path(name),
+                        "counter is false, but Siaga reads these series as a counter: name one in indicator.ratio");
+            }
+            return query.flatMap(Counter::of);
         });
     }
 

@@ -121,6 +121,49 @@ class ImportedLevelsTest {
         assertFalse(imported.complete());
     }
 
+    @Test
+    void of_two_that_would_get_one_name_the_second_is_refused() {
+        ImportedLevels imported = ImportedLevels.of(
+                openSlo("Orders_Good", "0.9") + "---\n" + openSlo("orders-good", "0.99"), "http://prometheus:9090");
+
+        assertEquals(
+                List.of(90.0),
+                levels(imported).stream()
+                        .map(level -> level.getSpec().objective())
+                        .toList());
+        assertEquals(
+                List.of("orders-good: not imported: an earlier one is called orders-good too: rename one of them"),
+                imported.lost());
+        assertFalse(imported.complete());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    objectives: [{target: 0.9}] | objectives: [] | false | a spec.objectives: not imported: there is none
+                    spec: {indicator            | specs: {indicator | false | a spec: not imported: it is missing
+                    counter: true    | counter: false | true | a spec.indicator.spec.ratioMetric.total: counter is false
+                    type: Prometheus | type: Datadog  | true | a spec.indicator.spec.ratioMetric.total.metricSource.type: Siaga asks a Prometheus
+                    """)
+    void what_an_openslo_would_lose_is_told(String usual, String instead, boolean complete, String told) {
+        ImportedLevels imported =
+                ImportedLevels.of(openSlo("a", "0.9").replace(usual, instead), "http://prometheus:9090");
+
+        assertTrue(imported.lost().getFirst().startsWith(told), imported.lost()::toString);
+        assertEquals(complete, imported.complete());
+    }
+
+    private static String openSlo(String name, String target) {
+        return """
+                apiVersion: openslo/v1
+                kind: SLO
+                metadata: {name: %s}
+                spec: {indicator: {spec: {ratioMetric: {counter: true,
+                    bad: {metricSource: {spec: {query: "rate(failed_total[5m])"}}},
+                    total: {metricSource: {type: Prometheus, spec: {query: all_total}}}}}},
+                  timeWindow: [{duration: 28d}], objectives: [{target: %s}]}
+                """.formatted(name, target);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "- a", "apiVersion: v1\nkind: Service", "apiVersion: openslo/v1alpha\nkind: SLO"})
     void whatever_defines_no_service_level_is_refused(String text) {
@@ -138,6 +181,8 @@ class ImportedLevelsTest {
                 "sum(rate(a_total[5m])) + sum(rate(b_total[5m]))    | ",
                 "sum(rate(a_total[5m])) / 2                         | ",
                 "a_total{b=\"1\"} unless c_total{b=\"1\"}           | ",
+                "sum(job:errors:rate{{.window}})                    | ",
+                "sum(rate(a_total[{{.window}}]))                    | a_total",
                 "histogram_quantile(0.9, a)                         | ",
                 "sum(rate(a_total[5m])                              | "
             })
