@@ -40,7 +40,7 @@ final class ObjectChecks {
 
     private static List<Finding> services(SortedMap<String, String> hindered) {
         return hindered.isEmpty()
-                ? List.of(Finding.good(SERVICES, "no other Service has a name that Siaga needs"))
+                ? List.of(Finding.good(SERVICES, "nothing keeps Siaga from leading their clients"))
                 : hindered.entrySet().stream()
                         .map(service -> Finding.told("Service " + service.getKey(), service.getValue()))
                         .toList();

@@ -33,7 +33,7 @@ class NoMajorityIT extends FaultScenario {
                         PATIENCE,
                         () -> readsEveryMember(city) && hasAnotherAddress(replaced));
         others().forEach(other -> lab().quorum().resume(other.name()));
-        tell("no-majority");
+        running().judges().tell("no-majority");
     }
 
     private boolean hasAnotherAddress(DatabaseMember before) {
