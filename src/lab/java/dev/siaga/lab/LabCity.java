@@ -1,5 +1,6 @@
 package dev.siaga.lab;
 
+import dev.siaga.lab.kubelet.GivenAddresses;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -58,6 +59,10 @@ public final class LabCity implements AutoCloseable {
 
     private Path ballast() {
         return volumes().file("ballast");
+    }
+
+    public GivenAddresses addresses() {
+        return new GivenAddresses(folder.file("kubelet"));
     }
 
     private Folder volumes() {

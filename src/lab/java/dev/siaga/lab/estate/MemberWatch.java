@@ -22,6 +22,7 @@ final class MemberWatch implements AutoCloseable {
     private final Map<String, String> labels;
     private final Path folder;
     private final Map<City, List<DatabaseMember>> members = new ConcurrentHashMap<>();
+    private final Map<City, List<Members.Member>> told = new ConcurrentHashMap<>();
     private final ScheduledExecutorService threads;
 
     MemberWatch(Lab lab, String namespace, Map<String, String> labels, Path folder) {
@@ -30,8 +31,9 @@ final class MemberWatch implements AutoCloseable {
         this.labels = labels;
         this.folder = folder;
         threads = Executors.newScheduledThreadPool(
-                lab.everyCity().size(), Thread.ofVirtual().factory());
+                lab.everyCity().size() + 1, Thread.ofVirtual().factory());
         lab.everyCity().forEach(city -> threads.scheduleWithFixedDelay(() -> look(city), 0, 1, TimeUnit.SECONDS));
+        threads.scheduleWithFixedDelay(() -> lab.everyCity().forEach(this::tell), 0, 100, TimeUnit.MILLISECONDS);
     }
 
     List<DatabaseMember> members(City city) {
@@ -59,17 +61,28 @@ final class MemberWatch implements AutoCloseable {
                     .filter(pod -> pod.getStatus().getPodIP() != null)
                     .map(pod -> member(city, pod))
                     .toList();
-            if (!found.isEmpty() && !found.equals(members.put(city, found))) {
-                Members.write(
-                        file(city),
-                        found.stream()
-                                .map(member -> new Members.Member(known(member), member.address()))
-                                .toList());
+            if (!found.isEmpty()) {
+                members.put(city, found);
             }
         } catch (KubernetesClientException unreachable) {
             // the last list stands
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Apart from the looks, which wait for an API server that starts. */
+    private void tell(City city) {
+        var given = lab.city(city.name()).addresses();
+        var now = members(city).stream()
+                .map(member -> new DatabaseMember(
+                        city, member.pod(), given.of(namespace, member.pod()).orElse(member.ip())))
+                .map(member -> new Members.Member(known(member), member.address()))
+                .toList();
+        if (!now.isEmpty() && !now.equals(told.put(city, now))) {
+            try {
+                Members.write(file(city), now);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

@@ -40,6 +40,7 @@ record PodNetwork(String namespace, Address address, String ip) {
             var network = new PodNetwork(settings.city() + "-pod-" + podNamespace + "-" + pod, address, ip);
             try {
                 spawner.script(creation(network));
+                new GivenAddresses(settings.root()).note(podNamespace, pod, ip);
                 return network;
             } catch (RuntimeException e) {
                 pool.release(address);
