@@ -52,21 +52,18 @@ public class TrafficSlices {
             return Optional.empty();
         }
         boolean lost = seen.lastHolderSilent() || seen.holderOutOfReach();
-        if (lost) {
-            slices.takeOut(entrance(estate, Entrances.WRITERS), _ -> true);
-        }
         Optional<City> writing = lost ? Optional.empty() : writing(estate);
         List<Address> writer = writing.map(city -> writer(estate, city)).orElse(List.of());
-        boolean led = leadWriters(estate, writer);
+        boolean led = leadWriters(estate, writer, lost);
         leadReaders(estate, seen, writer);
         return writing.filter(_ -> led);
     }
 
     /** Whether they are led to this writer. */
-    private boolean leadWriters(EstateRuntime estate, List<Address> writer) {
+    private boolean leadWriters(EstateRuntime estate, List<Address> writer, boolean lost) {
         Entrance entrance = entrance(estate, Entrances.WRITERS);
         if (writer.isEmpty()) {
-            slices.takeOut(entrance, left(estate));
+            slices.takeOut(entrance, lost ? _ -> true : left(estate));
             return false;
         }
         return slices.lead(entrance, writer);
