@@ -9,7 +9,6 @@ import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.simulation.CallersThread;
-import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.net.URI;
@@ -31,7 +30,7 @@ abstract class ObservedCity {
     final EstateRuntime jakarta = GivenEstate.at(clock);
     final PatroniMembers members = new Members();
     final CityObserver observer =
-            new CityObserver(patroni, members, new Nowhere(), (_, _) -> Listening.YES, new CallersThread());
+            new CityObserver(patroni, members, new NoNodes(), (_, _) -> Listening.YES, new CallersThread());
 
     static Pod pod(String name, String role, long position) {
         return new PodBuilder()
@@ -57,17 +56,6 @@ abstract class ObservedCity {
                 .endContainerStatus()
                 .endStatus()
                 .build();
-    }
-
-    private static final class Nowhere extends CityNodes {
-        Nowhere() {
-            super(null);
-        }
-
-        @Override
-        public Optional<List<Node>> all() {
-            return Optional.empty();
-        }
     }
 
     private final class Members extends PatroniMembers {

@@ -88,9 +88,7 @@ class StreamSightTest {
     private void sees(int stops) {
         Member primary = ((Member.Running) LEADER).as(Member.Role.PRIMARY);
         var timing = new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
-        var awaited = new Evidence.Awaited(Optional.of("1 (db-1)"), true, false);
-        var settings = new Evidence.Settings(
-                timing, false, false, Optional.empty(), Duration.ZERO, Optional.empty(), Evidence.Writes.OPEN, awaited);
+        var settings = SynchronousEstate.awaiting(timing, Optional.of("1 (db-1)"));
         streams.seen(
                 new Evidence.Observed(clock.now(), List.of(primary), Optional.of(settings), Duration.ZERO),
                 3,

@@ -10,6 +10,7 @@ import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Streams;
+import dev.siaga.rules.failover.Timing;
 import dev.siaga.simulation.Altered;
 import java.time.Duration;
 import java.util.List;
@@ -59,21 +60,25 @@ public final class SynchronousEstate {
      */
     public static Snapshot lacking(EstateRuntime estate, Duration time, Optional<String> names) {
         Snapshot s = estate.snapshot(estate.clock().now());
-        var settings = new Evidence.Settings(
-                s.estate().timing().patroni(),
-                false,
-                false,
-                Optional.empty(),
-                Duration.ZERO,
-                Optional.empty(),
-                Evidence.Writes.OPEN,
-                Evidence.Scripts.NONE,
-                new Evidence.Awaited(names, names.isPresent(), false));
+        var settings = awaiting(s.estate().timing().patroni(), names);
         var streams = new Streams(
                 Map.of(), time, Set.of(), Optional.empty(), time, Optional.empty(), Optional.empty(), List.of());
         return new Altered(s)
                 .with(new Evidence.Observed(s.now(), List.of(), Optional.of(settings), Duration.ZERO))
                 .with(streams)
                 .snapshot();
+    }
+
+    /** A primary city's configuration in which Siaga has commits wait for these. */
+    static Evidence.Settings awaiting(Timing.PatroniTiming timing, Optional<String> names) {
+        return new Evidence.Settings(
+                timing,
+                false,
+                false,
+                Optional.empty(),
+                Duration.ZERO,
+                Optional.empty(),
+                Evidence.Writes.OPEN,
+                new Evidence.Awaited(names, names.isPresent(), false));
     }
 }

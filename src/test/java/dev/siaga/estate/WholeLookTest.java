@@ -92,15 +92,9 @@ class WholeLookTest {
                 Optional.empty(),
                 true,
                 Followers.UNKNOWN);
-        var settings = new Evidence.Settings(
+        var settings = SynchronousEstate.awaiting(
                 new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3)),
-                false,
-                false,
-                Optional.empty(),
-                Duration.ZERO,
-                Optional.empty(),
-                Evidence.Writes.OPEN,
-                new Evidence.Awaited(Optional.of(awaited), true, false));
+                Optional.of(awaited));
         return new Evidence.Observed(time.now(), List.of(primary), Optional.of(settings), Duration.ZERO);
     }
 

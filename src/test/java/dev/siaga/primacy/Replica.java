@@ -4,6 +4,7 @@ import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.postgres.Listening;
 import dev.siaga.city.CityObserver;
+import dev.siaga.city.NoNodes;
 import dev.siaga.city.PatroniMembers;
 import dev.siaga.city.PatroniNotes;
 import dev.siaga.city.Recloning;
@@ -137,7 +138,7 @@ public final class Replica {
         notes = new StandIns.Noted(api);
         standingBy = new StandingBy(permits, guard, notes);
         moves = new Moves(etcd, sessions);
-        observer = new CityObserver(patroni, members, new StandIns.Nowhere(), api::listens, threads);
+        observer = new CityObserver(patroni, members, new NoNodes(), api::listens, threads);
     }
 
     public EstateRuntime runtime() {

@@ -3,7 +3,6 @@ package dev.siaga.primacy;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniMember;
-import dev.siaga.city.CityNodes;
 import dev.siaga.city.PatroniMembers;
 import dev.siaga.city.PatroniNotes;
 import dev.siaga.city.PodSelection;
@@ -21,7 +20,6 @@ import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.net.URI;
@@ -36,18 +34,6 @@ import java.util.Optional;
 /** The product's classes as a {@link Replica} needs them: what they ask of Kubernetes, the caller answers. */
 final class StandIns {
     private StandIns() {}
-
-    /** The simulated Kubernetes has no Nodes. */
-    static final class Nowhere extends CityNodes {
-        Nowhere() {
-            super(null);
-        }
-
-        @Override
-        public Optional<List<Node>> all() {
-            return Optional.empty();
-        }
-    }
 
     static final class StoredPermits extends Permits {
         private final Replica.Api api;
