@@ -48,7 +48,7 @@ final class PlannedMove {
     }
 
     static FailoverDecision begin(Snapshot s, Quorum.Reachable q, EpochRecord record, Estate.Switchover request) {
-        Optional<String> obstacle = obstacle(s, q, record, request.to());
+        Optional<String> obstacle = MoveObstacle.of(s, q, record, request.to());
         if (obstacle.isPresent()) {
             // Meanwhile commits wait for whom they wait without a move.
             return Receiving.serving(s, q, record)
@@ -76,7 +76,7 @@ final class PlannedMove {
                 && !record.knows(id)
                 && !coolingDown(s, record)
                 && Readiness.of(s).level() == SiagaLevel.NORMAL
-                && obstacle(s, q, record, estate.preferred()).isEmpty();
+                && MoveObstacle.of(s, q, record, estate.preferred()).isEmpty();
         return due ? Optional.of(new Estate.Switchover(estate.preferred(), id)) : Optional.empty();
     }
 
@@ -85,45 +85,6 @@ final class PlannedMove {
         return Duration.between(record.since(), s.now())
                         .compareTo(s.estate().timing().coolDown())
                 < 0;
-    }
-
-    /** Why primacy can't be handed to a city now. */
-    static Optional<String> obstacle(Snapshot s, Quorum.Reachable q, EpochRecord record, City to) {
-        Beacon target = q.beacons().get(to);
-        Optional<Member> silent = s.evidence().members().stream()
-                .filter(m -> m instanceof Member.Silent)
-                .findFirst();
-        if (silent.isPresent()) {
-            return Optional.of(silent.get().name() + " of this city doesn't answer, so nobody could see it stop");
-        }
-        if (target == null || target.role() != Beacon.Role.STANDBY) {
-            return Optional.of(to + " is not a living standby");
-        }
-        if (CandidateRanking.rank(s.estate(), record, q.beacons().values()).stream()
-                .noneMatch(target::equals)) {
-            return Optional.of(to + " may not be promoted: "
-                    + target.unsound().orElse("its database, timeline or members don't qualify"));
-        }
-        // Were the successor to fall out, somebody could win from the timeline before and give its own the same number.
-        if (target.timeline() != record.timeline()) {
-            return Optional.of("%s is on timeline %d, not on timeline %d of the primary"
-                    .formatted(to, target.timeline(), record.timeline()));
-        }
-        if (s.evidence()
-                .running(Member.Role.PRIMARY)
-                .filter(m -> m.timeline() > record.timeline())
-                .isPresent()) {
-            return Optional.of("the quorum hasn't been told of this city's new timeline yet");
-        }
-        if (target.standing().crowded().isPresent()) {
-            return Optional.of("one Node's failure would end all of %s's database: %s"
-                    .formatted(to, target.standing().crowded().get()));
-        }
-        // Nobody can fetch the last of the log from a primary that has stopped.
-        if (target.standing().unsteady()) {
-            return Optional.of(to + " doesn't stream steadily from this city yet");
-        }
-        return CandidateRanking.beyondRecoveryPoint(s.estate(), record, target).map(behind -> to + " " + behind);
     }
 
     /** What the holder does once it has written down its successor. */

@@ -44,8 +44,8 @@ final class ServicesDown {
             return Optional.empty();
         }
         return s.estate().nearest().stream()
-                .filter(city -> serves(q, city)
-                        && PlannedMove.obstacle(s, q, record, city).isEmpty())
+                .filter(city ->
+                        serves(q, city) && MoveObstacle.of(s, q, record, city).isEmpty())
                 .findFirst()
                 .map(city -> PlannedMove.begin(s, q, record, new Estate.Switchover(city, id(record))));
     }
@@ -98,7 +98,7 @@ final class ServicesDown {
         }
         return s.estate().nearest().stream()
                 .map(city -> serves(q, city)
-                        ? PlannedMove.obstacle(s, q, record, city).orElse(city + " could take over")
+                        ? MoveObstacle.of(s, q, record, city).orElse(city + " could take over")
                         : "no service is known to work in " + city)
                 .reduce((a, b) -> a + "; " + b)
                 .map(why -> "primacy can move nowhere: " + why)

@@ -82,6 +82,18 @@ class LeadInTest {
                         Estate.Commits.ALONE));
     }
 
+    @Test
+    void one_look_without_the_configuration_is_no_reason_to_go_on_without() {
+        Given given = asked(Receipts.NONE, Optional.empty());
+        Evidence look =
+                new Evidence.Observed(NOW, given.snapshot().evidence().members(), Optional.empty(), Duration.ZERO);
+
+        assertEquals(
+                Reason.SWITCHOVER_WAITS,
+                assertInstanceOf(Hold.class, decision(given.evidence(look), Streams.UNKNOWN, Estate.Commits.ALONE))
+                        .reason());
+    }
+
     /** As with Zalando's operator: a receipt under the successor's name might be another's. */
     @ParameterizedTest
     @ValueSource(strings = {"bandung-0", "member-0"})

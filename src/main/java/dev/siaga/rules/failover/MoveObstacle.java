@@ -1,0 +1,51 @@
+package dev.siaga.rules.failover;
+
+import dev.siaga.rules.words.City;
+import java.util.Optional;
+
+/** Why a planned move can't begin to hand primacy to a city now. */
+final class MoveObstacle {
+    private MoveObstacle() {}
+
+    static Optional<String> of(Snapshot s, Quorum.Reachable q, EpochRecord record, City to) {
+        Beacon target = q.beacons().get(to);
+        Optional<Member> silent = s.evidence().members().stream()
+                .filter(m -> m instanceof Member.Silent)
+                .findFirst();
+        if (silent.isPresent()) {
+            return Optional.of(silent.get().name() + " of this city doesn't answer, so nobody could see it stop");
+        }
+        // Without it a move would skip its lead-in, and stop writes for much longer.
+        if (s.evidence().settings().isEmpty()) {
+            return Optional.of("no Patroni member of this city tells its configuration");
+        }
+        if (target == null || target.role() != Beacon.Role.STANDBY) {
+            return Optional.of(to + " is not a living standby");
+        }
+        if (CandidateRanking.rank(s.estate(), record, q.beacons().values()).stream()
+                .noneMatch(target::equals)) {
+            return Optional.of(to + " may not be promoted: "
+                    + target.unsound().orElse("its database, timeline or members don't qualify"));
+        }
+        // Were the successor to fall out, somebody could win from the timeline before and give its own the same number.
+        if (target.timeline() != record.timeline()) {
+            return Optional.of("%s is on timeline %d, not on timeline %d of the primary"
+                    .formatted(to, target.timeline(), record.timeline()));
+        }
+        if (s.evidence()
+                .running(Member.Role.PRIMARY)
+                .filter(m -> m.timeline() > record.timeline())
+                .isPresent()) {
+            return Optional.of("the quorum hasn't been told of this city's new timeline yet");
+        }
+        if (target.standing().crowded().isPresent()) {
+            return Optional.of("one Node's failure would end all of %s's database: %s"
+                    .formatted(to, target.standing().crowded().get()));
+        }
+        // Nobody can fetch the last of the log from a primary that has stopped.
+        if (target.standing().unsteady()) {
+            return Optional.of(to + " doesn't stream steadily from this city yet");
+        }
+        return CandidateRanking.beyondRecoveryPoint(s.estate(), record, target).map(behind -> to + " " + behind);
+    }
+}
