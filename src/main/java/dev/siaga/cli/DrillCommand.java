@@ -52,7 +52,7 @@ final class DrillCommand extends EstateCommand implements Callable<Integer> {
         window.map(Window::parse)
                 .ifPresent(open -> open.admit(LocalTime.now(ZoneOffset.UTC), staying.plus(MOVE.multipliedBy(2))));
         List<Sight> sights = connection().inAll(cluster -> Sight.in(cluster, estate()));
-        DrillPlan plan = DrillPlan.of(sights, to);
+        DrillPlan plan = DrillPlan.of(sights, to, Instant.now());
         String incident = connection().in(plan.from(), cluster -> declare(cluster, plan));
         output().lines(List.of("exercise %s: %s, then back to %s".formatted(incident, to, plan.home())));
         try {

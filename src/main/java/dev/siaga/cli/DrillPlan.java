@@ -2,6 +2,7 @@ package dev.siaga.cli;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.Incident;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,7 +10,12 @@ import java.util.Optional;
 record DrillPlan(String policy, String home, String from, String there) {
 
     /** From what all contexts say; refuses while anything is wrong, for an exercise must not be what breaks it. */
-    static DrillPlan of(List<Sight> sights, String to) {
+    static DrillPlan of(List<Sight> sights, String to, Instant now) {
+        for (Sight sight : sights) {
+            sight.outdated(now).ifPresent(why -> {
+                throw new Problem("context %s: %s".formatted(sight.context(), why));
+            });
+        }
         Sight home = sights.stream()
                 .filter(sight -> Move.leads(sight.policy()))
                 .findFirst()

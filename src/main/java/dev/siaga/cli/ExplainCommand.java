@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,21 +21,36 @@ final class ExplainCommand extends EstateCommand implements Callable<Integer> {
     @Option(
             names = "--if-lost",
             paramLabel = "CITY",
-            description = "Only what the loss of this city would lead to. Exit code 1 when nobody would be primary.")
+            description =
+                    "Only what the loss of this city would lead to. Exit code 1 when nobody would be primary, or the answer is outdated.")
     private Optional<String> lost = Optional.empty();
 
     @Override
     public Integer call() {
-        FailoverPolicy policy = connection().here(cluster -> cluster.meant(FailoverPolicy.class, estate()));
+        return connection().here(this::explain);
+    }
+
+    private int explain(Cluster cluster) {
+        FailoverPolicy policy = cluster.meant(FailoverPolicy.class, estate());
         FailoverPolicyStatus status = Optional.ofNullable(policy.getStatus())
                 .orElseThrow(() -> new Problem("no operator has looked at it yet"));
+        Instant now = Instant.now();
+        Optional<String> outdated = Sight.outdated(cluster, policy, now);
         if (lost.isEmpty()) {
-            output().print(List.of(policy), () -> ExplainText.of(policy, status, Instant.now()));
+            output().print(List.of(policy), () -> warned(outdated, ExplainText.of(policy, status, now)));
             return 0;
         }
         Loss loss = loss(policy, status, lost.get());
-        output().structured(loss, () -> ExplainText.losses(List.of(loss), Instant.now()));
+        output().structured(loss, () -> ExplainText.losses(List.of(loss), now));
+        // People ask this before they switch a city off.
+        if (outdated.isPresent()) {
+            throw new Problem(outdated.get());
+        }
         return loss.primary() == null ? 1 : 0;
+    }
+
+    private static List<String> warned(Optional<String> outdated, List<String> lines) {
+        return Stream.concat(outdated.map(Words::bad).stream(), lines.stream()).toList();
     }
 
     private static Loss loss(FailoverPolicy policy, FailoverPolicyStatus status, String city) {

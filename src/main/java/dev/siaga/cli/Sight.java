@@ -81,7 +81,20 @@ record Sight(
     }
 
     /** An operator that stops leaves its last status behind, and that may say Normal. */
-    Optional<Duration> unattendedFor(Instant now) {
+    Optional<String> outdated(Instant now) {
+        return outdated(policy, cities, now);
+    }
+
+    /** The same for a command that needs only the policy. Its user may have no right to the CityClusters. */
+    static Optional<String> outdated(Cluster cluster, FailoverPolicy policy, Instant now) {
+        try {
+            return outdated(policy, cluster.all(CityCluster.class), now);
+        } catch (Problem _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> outdated(FailoverPolicy policy, List<CityCluster> cities, Instant now) {
         return cities.stream()
                 .filter(city ->
                         policy.getSpec().cities().contains(city.getMetadata().getName()))
@@ -89,7 +102,9 @@ record Sight(
                 .flatMap(status -> Words.instant(status.lastSeen()).stream())
                 .map(seen -> Duration.between(seen, now))
                 .min(Comparator.naturalOrder())
-                .filter(age -> age.compareTo(UNATTENDED) > 0);
+                .filter(age -> age.compareTo(UNATTENDED) > 0)
+                .map(age -> "no operator has written here for %s, so all this may be outdated: see kubectl siaga doctor"
+                        .formatted(Words.span(age)));
     }
 
     String name() {

@@ -64,8 +64,7 @@ final class StatusCommand extends EstateCommand implements Callable<Integer> {
         output().print(objects, () -> lines(answers, sights, now));
         return answers.stream().allMatch(answer -> answer.result().isPresent())
                 && sights.stream()
-                        .allMatch(sight ->
-                                sight.normal() && sight.unattendedFor(now).isEmpty())
+                        .allMatch(sight -> sight.normal() && sight.outdated(now).isEmpty())
                 && estates(sights).values().stream()
                         .allMatch(same -> Sight.disagreement(same).isEmpty());
     }

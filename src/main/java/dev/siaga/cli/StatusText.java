@@ -59,10 +59,7 @@ final class StatusText {
                         status.holder() == null ? Words.bad("none") : status.holder(),
                         Words.or(status.epoch()),
                         permit(sight, now)));
-        sight.unattendedFor(now)
-                .ifPresent(age -> lines.add(Words.bad(
-                        "no operator has written here for %s, so all this may be outdated: see kubectl siaga doctor"
-                                .formatted(Words.span(age)))));
+        sight.outdated(now).map(Words::bad).ifPresent(lines::add);
         if (Boolean.TRUE.equals(policy.getSpec().paused())) {
             lines.add(Words.warning("paused: nothing moves, whatever happens"));
         }

@@ -18,7 +18,6 @@ class SightTest {
     void what_an_operator_left_behind_is_said_to_be_old() {
         Sight sight = sight(city("jakarta", 40), city("bandung", 41), city("of-another-estate", 0));
 
-        assertEquals(Optional.of(Duration.ofMinutes(40)), sight.unattendedFor(NOON));
         assertEquals(
                 Words.bad(
                         "no operator has written here for 40m, so all this may be outdated: see kubectl siaga doctor"),
@@ -28,7 +27,7 @@ class SightTest {
     @Test
     void one_city_that_was_seen_lately_shows_that_an_operator_runs() {
         assertEquals(
-                Optional.empty(), sight(city("jakarta", 3), city("bandung", 40)).unattendedFor(NOON));
+                Optional.empty(), sight(city("jakarta", 3), city("bandung", 40)).outdated(NOON));
     }
 
     private static Sight sight(CityCluster... cities) {

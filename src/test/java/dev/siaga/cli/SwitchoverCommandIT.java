@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.cli.CliCity.Ran;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +40,29 @@ class SwitchoverCommandIT extends TwoCities {
         Ran done = asked.join();
         assertEquals(1, done.code());
         assertTrue(done.err().contains("the move to bandung was given up, and jakarta is primary"), done.err());
+    }
+
+    @Test
+    void what_a_stopped_operator_left_behind_begins_no_drill_and_promises_no_successor() {
+        String outdated = "no operator has written here for 4h";
+        lastSeen("\"%s\"".formatted(Instant.now().minus(Duration.ofHours(4)).truncatedTo(ChronoUnit.SECONDS)));
+        try {
+            assertRefused("context jakarta: " + outdated, "drill", "--to", "bandung", "--context", "jakarta,bandung");
+            assertRefused(outdated, "explain", "--if-lost", "jakarta");
+            assertTrue(city.run("explain").out().startsWith(outdated));
+        } finally {
+            lastSeen("null");
+        }
+        assertEquals(0, city.run("explain", "--if-lost", "jakarta").code());
+    }
+
+    private void lastSeen(String json) {
+        city.client()
+                .resources(CityCluster.class)
+                .inNamespace("jakarta")
+                .withName("jakarta")
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"lastSeen\": %s}}".formatted(json));
     }
 
     private CompletableFuture<Ran> ask() {
