@@ -2,6 +2,7 @@ package dev.siaga.city;
 
 import dev.siaga.api.v1alpha1.CityCapacity;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
+import dev.siaga.estate.CapacityMapping;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.DurationText;
@@ -46,7 +47,7 @@ class LoadWatcher implements Watcher {
             return;
         }
         Instant now = Instant.now();
-        Capacity capacity = of(wanted).scalableTo(estate.affairs().traffic().scalable());
+        Capacity capacity = CapacityMapping.of(wanted, estate.affairs().traffic());
         Measured requests = ask(estate, wanted, wanted.query(), now).atLeastZero();
         Optional<Measured> p95 = Optional.ofNullable(wanted.p95Query())
                 .map(query -> ask(estate, wanted, query, now).atLeastZero());
@@ -66,10 +67,6 @@ class LoadWatcher implements Watcher {
         return query == null
                 ? OptionalDouble.empty()
                 : ask(estate, wanted, query, now).atLeastZero().known();
-    }
-
-    static Capacity of(CityCapacity spec) {
-        return new Capacity(spec.peakRequestsPerSecond(), spec.headroomPercent());
     }
 
     /** What isn't known is asked again by the next look. */

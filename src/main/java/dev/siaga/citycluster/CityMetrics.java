@@ -2,10 +2,10 @@ package dev.siaga.citycluster;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
+import dev.siaga.estate.CapacityMapping;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.rules.traffic.CityTraffic;
-import dev.siaga.rules.watch.Capacity;
 import dev.siaga.rules.words.City;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -67,10 +67,8 @@ class CityMetrics {
 
     private static OptionalDouble line(CityCluster city, EstateRuntime estate, City name) {
         return Optional.ofNullable(city.getSpec().capacity())
-                .map(c -> new Capacity(c.peakRequestsPerSecond(), c.headroomPercent())
-                        .scalableTo(CityConditions.traffic(estate, name)
-                                .map(CityTraffic::scalable)
-                                .orElse(OptionalDouble.empty())))
+                .map(c -> CapacityMapping.of(
+                        c, CityConditions.traffic(estate, name).orElse(CityTraffic.UNKNOWN)))
                 .map(c -> OptionalDouble.of(c.line()))
                 .orElse(OptionalDouble.empty());
     }

@@ -4,6 +4,7 @@ import dev.siaga.api.v1alpha1.CityCapacity;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityService;
+import dev.siaga.estate.CapacityMapping;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.ReplicationView;
@@ -16,7 +17,6 @@ import dev.siaga.rules.page.CitySight;
 import dev.siaga.rules.page.ServiceLine;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.Serving;
-import dev.siaga.rules.watch.Capacity;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.words.City;
@@ -96,12 +96,12 @@ class CitySights {
         };
     }
 
-    private static CitySight.Load load(Optional<CityCluster> cluster, CityTraffic traffic, CityFindings found) {
+    static CitySight.Load load(Optional<CityCluster> cluster, CityTraffic traffic, CityFindings found) {
         Optional<CityCapacity> capacity = cluster.map(c -> c.getSpec().capacity());
         return new CitySight.Load(
                 traffic.requestsPerSecond(),
-                Lines.optional(capacity.map(c -> new Capacity(c.peakRequestsPerSecond(), c.headroomPercent()).line())
-                        .orElse(null)),
+                Lines.optional(
+                        capacity.map(c -> CapacityMapping.of(c, traffic).line()).orElse(null)),
                 traffic.answered().p50(),
                 traffic.answered().p95(),
                 traffic.answered().p99(),
