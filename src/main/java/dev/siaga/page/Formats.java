@@ -88,8 +88,9 @@ final class Formats {
         return format.format(Math.round(number));
     }
 
+    /** A small service costs cents a day, which must not look like nothing. */
     static String money(DayCost cost, Locale language) {
-        return whole(cost.amount(), language) + " " + cost.currency();
+        return String.format(language, cost.amount() < 100 ? "%,.2f %s" : "%,.0f %s", cost.amount(), cost.currency());
     }
 
     static String number(double number, Locale language) {

@@ -2,11 +2,13 @@ package dev.siaga.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.rules.page.DayCost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +45,16 @@ class FormatsTest {
         assertEquals("4.500", Formats.whole(4500, INDONESIAN));
         assertEquals("99.95", Formats.number(99.95, Locale.ENGLISH));
         assertEquals("43,2 %", Formats.percent(0.4321, INDONESIAN));
+    }
+
+    @Test
+    void what_costs_cents_is_not_shown_as_free() {
+        assertEquals("0.40 USD", Formats.money(cost(0.4, "USD"), Locale.ENGLISH));
+        assertEquals("1.250.000 IDR", Formats.money(cost(1_250_000.4, "IDR"), INDONESIAN));
+    }
+
+    private static DayCost cost(double amount, String currency) {
+        return new DayCost(DayCost.Of.ALL, Optional.empty(), amount, currency);
     }
 
     @Test
