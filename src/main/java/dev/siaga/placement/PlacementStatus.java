@@ -7,6 +7,7 @@ import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.operator.Conditions;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.placement.Repairs;
+import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,10 +89,7 @@ public final class PlacementStatus {
                 .map(e -> e.getKey() + ": " + e.getValue().message())
                 .collect(Collectors.joining("; "));
         return conditions.of(
-                "ServicesPlaced",
-                false,
-                wrong.getFirst().getValue().reason(),
-                message.substring(0, Math.min(LONGEST, message.length())));
+                "ServicesPlaced", false, wrong.getFirst().getValue().reason(), Shortened.to(LONGEST, message));
     }
 
     private static Optional<CityClusterStatus> status(CityCluster city) {

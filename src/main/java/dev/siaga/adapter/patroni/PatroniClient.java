@@ -10,6 +10,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer.Unreachable;
 import dev.siaga.adapter.wire.BoundedExchange;
 import dev.siaga.adapter.wire.HttpOutcome;
 import dev.siaga.adapter.wire.MalformedAnswer;
+import dev.siaga.rules.words.Shortened;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -177,7 +178,7 @@ public class PatroniClient {
     // Patroni's errors are a sentence; those of its HTTP server are a page, whose first words are enough.
     private static String message(byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8).strip();
-        return text.substring(0, Math.min(LONGEST_MESSAGE, text.length()));
+        return Shortened.to(LONGEST_MESSAGE, text);
     }
 
     private static String address(PatroniMember member) {

@@ -16,6 +16,7 @@ import dev.siaga.rules.incident.Declaring;
 import dev.siaga.rules.incident.Reopenings;
 import dev.siaga.rules.incident.Stamp;
 import dev.siaga.rules.words.Severity;
+import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -138,7 +139,7 @@ public class IncidentDesk {
      * merged into. The same text is written once. Says false when the cause has no incident, or one that has no room any more.
      */
     public boolean observe(String namespace, String cause, String text, Instant at) {
-        String told = shortened(text, LONGEST_OBSERVATION);
+        String told = Shortened.to(LONGEST_OBSERVATION, text);
         Optional<Incident> found = incidentsOf(namespace, cause).stream()
                 .max(Comparator.comparingInt(
                         incident -> DeclaredBefore.known(incident).number()))
@@ -199,8 +200,8 @@ public class IncidentDesk {
 
     private IncidentSpec spec(Cause cause) {
         ObjectNode spec = JsonNodeFactory.instance.objectNode();
-        spec.put("title", shortened(cause.title(), LONGEST_TITLE));
-        spec.put("summary", shortened(cause.summary(), LONGEST_SUMMARY));
+        spec.put("title", Shortened.to(LONGEST_TITLE, cause.title()));
+        spec.put("summary", Shortened.to(LONGEST_SUMMARY, cause.summary()));
         spec.put("severity", cause.severity().name());
         cause.situation().ifPresent(row -> spec.put("situation", row.word()));
         cause.respondWithin().ifPresent(time -> spec.put("respondWithin", SpecPatch.text(time)));
@@ -217,10 +218,6 @@ public class IncidentDesk {
         return client.getKubernetesSerialization().convertValue(spec, IncidentSpec.class);
     }
 
-    private static String shortened(String text, int most) {
-        return text.substring(0, Math.min(most, text.length()));
-    }
-
     private List<Incident> incidentsOf(String namespace, String cause) {
         return client.resources(Incident.class)
                 .inNamespace(namespace)
@@ -235,7 +232,7 @@ public class IncidentDesk {
 
     private static SpecPatch reopened(IncidentSpec spec, Cause cause, Declaring.Reopen reopen, Instant now) {
         SpecPatch patch = seenAgain(spec, cause, reopen.severity());
-        String text = "it is back: " + shortened(cause.title(), LONGEST_TITLE);
+        String text = "it is back: " + Shortened.to(LONGEST_TITLE, cause.title());
         return spec.reopenings() != null && spec.reopenings().size() >= Reopenings.MOST
                 ? patch.replaceLast("reopenings", spec.reopenings(), now, text)
                 : patch.append("reopenings", spec.reopenings(), now, text);

@@ -1,6 +1,7 @@
 package dev.siaga.rules.incident;
 
 import dev.siaga.rules.incident.Course.Step;
+import dev.siaga.rules.words.Shortened;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -94,9 +95,7 @@ public final class Relations {
                                 other.affected().databases()))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
-        return shared.isEmpty()
-                ? Optional.empty()
-                : Optional.of(shared.substring(0, Math.min(LONGEST, shared.length())));
+        return shared.isEmpty() ? Optional.empty() : Optional.of(Shortened.to(LONGEST, shared));
     }
 
     private static String shared(String what, List<String> ours, List<String> theirs) {

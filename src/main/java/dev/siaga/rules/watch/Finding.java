@@ -1,5 +1,7 @@
 package dev.siaga.rules.watch;
 
+import dev.siaga.rules.words.Shortened;
+
 /** What was found about one thing that is watched, for a human to read. */
 public record Finding(Reason reason, String message) {
     private static final int LONGEST = 300;
@@ -12,7 +14,7 @@ public record Finding(Reason reason, String message) {
     }
 
     public Finding {
-        message = message.substring(0, Math.min(LONGEST, message.length()));
+        message = Shortened.to(LONGEST, message);
     }
 
     public static Finding notMeasured(String why) {
