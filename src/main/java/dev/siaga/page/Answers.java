@@ -42,8 +42,11 @@ class Answers {
                         .build();
     }
 
-    Response undecided() {
-        return Response.status(Response.Status.SERVICE_UNAVAILABLE)
+    /** A browser is told why. */
+    Response undecided(Visit visit) {
+        return (visit.browser()
+                        ? Response.fromResponse(login(visit, Asked.LATER))
+                        : Response.status(Response.Status.SERVICE_UNAVAILABLE))
                 .header(HttpHeaders.RETRY_AFTER, "5")
                 .build();
     }

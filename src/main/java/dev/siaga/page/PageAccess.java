@@ -4,8 +4,10 @@ import dev.siaga.page.Reviews.Review;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import jakarta.inject.Singleton;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * Who may see and do what here: who may {@code get failoverpolicies} sees the estates of the namespaces in which that is so, and who may {@code create
@@ -41,6 +43,13 @@ class PageAccess {
         record Undecided() implements Entry {}
     }
 
+    /**
+     * Where somebody may.
+     *
+     * @param certain whether the API server has refused all other namespaces. If not, it said nothing of some
+     */
+    record Allowed(List<String> namespaces, boolean certain) {}
+
     /** To read. */
     Entry enter(Visit visit, Instant now) {
         return visit.token().isEmpty() && settings.anonymous()
@@ -66,22 +75,33 @@ class PageAccess {
                 .orElseGet(() -> "from " + source.address().behind());
     }
 
-    /** The namespaces whose estates are shown. */
-    Predicate<String> sees(Entry.Granted visitor, Instant now) {
+    /** In which of these namespaces the visitor sees the estates. */
+    Allowed sees(Entry.Granted visitor, List<String> namespaces, Instant now) {
         return visitor.user()
-                .map(user -> may(user, "get", "failoverpolicies", now))
-                .orElse(_ -> settings.anonymous());
+                .map(user -> among(namespaces, where -> reviews.may(user, "get", "failoverpolicies", where, now)))
+                .orElseGet(() -> new Allowed(settings.anonymous() ? namespaces : List.of(), true));
     }
 
-    /** The namespaces in which incidents are declared. */
-    Predicate<String> declares(Entry.Granted visitor, Instant now) {
-        return visitor.user().map(user -> may(user, "create", "incidents", now)).orElse(_ -> false);
+    /** In which of them the visitor declares incidents. */
+    Allowed declares(Entry.Granted visitor, List<String> namespaces, Instant now) {
+        return visitor.user()
+                .map(user -> among(namespaces, where -> reviews.may(user, "create", "incidents", where, now)))
+                .orElseGet(() -> new Allowed(List.of(), true));
     }
 
-    private Predicate<String> may(UserInfo user, String verb, String resource, Instant now) {
-        if (reviews.may(user, verb, resource, ALL, now)) {
-            return _ -> true;
+    private static Allowed among(List<String> namespaces, Function<String, Optional<Boolean>> may) {
+        if (namespaces.isEmpty() || may.apply(ALL).orElse(false)) {
+            return new Allowed(namespaces, true);
         }
-        return namespace -> reviews.may(user, verb, resource, namespace, now);
+        List<String> allowed = new ArrayList<>();
+        boolean certain = true;
+        for (String namespace : namespaces) {
+            Optional<Boolean> answer = may.apply(namespace);
+            certain &= answer.isPresent();
+            if (answer.orElse(false)) {
+                allowed.add(namespace);
+            }
+        }
+        return new Allowed(List.copyOf(allowed), certain);
     }
 }

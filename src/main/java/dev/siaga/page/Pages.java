@@ -62,12 +62,23 @@ final class Pages {
         }
     }
 
+    /** Which estates a visitor gets. */
+    enum Shown {
+        /** All that the visitor may see. */
+        ALLOWED,
+        /** There are some, and the visitor may see none. */
+        FORBIDDEN,
+        /** The API server didn't say of each whether the visitor may see it. */
+        UNSURE
+    }
+
     /** What became of a declaration. */
     enum Outcome {
         ASKED,
         DONE,
         OFTEN,
         DENIED,
+        UNSURE,
         FAILED
     }
 
@@ -78,9 +89,9 @@ final class Pages {
         LATER
     }
 
-    static native TemplateInstance status(Board board, Guest guest, Instant now, boolean hidden);
+    static native TemplateInstance status(Board board, Guest guest, Instant now, Shown shown);
 
-    static native TemplateInstance view(Board board, Guest guest, Instant now, boolean hidden);
+    static native TemplateInstance view(Board board, Guest guest, Instant now, Shown shown);
 
     static native TemplateInstance login(Guest guest, Asked asked);
 

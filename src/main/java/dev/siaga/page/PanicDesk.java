@@ -4,6 +4,7 @@ import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.operator.Refusal;
 import dev.siaga.page.Pages.Outcome;
 import dev.siaga.rules.page.Allowance;
+import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,7 +20,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Declares incidents for people, in their name: a few for each within some minutes, for every one of them wakes somebody. A form that is sent twice
- * declares once.
+ * declares once, and counts once. One that the API server didn't take doesn't count.
  */
 @Singleton
 class PanicDesk {
@@ -55,6 +56,7 @@ class PanicDesk {
             LOG.infof("user=%s declared incident=%s/%s", user, report.namespace(), report.name());
             return Outcome.DONE;
         } catch (KubernetesClientException e) {
+            allowance.giveBack(user, now);
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return Outcome.DONE;
             }
@@ -77,12 +79,7 @@ class PanicDesk {
                         "spec",
                         Map.of(
                                 "title",
-                                report.title()
-                                        .substring(
-                                                0,
-                                                Math.min(
-                                                        LONGEST_TITLE,
-                                                        report.title().length())),
+                                Shortened.to(LONGEST_TITLE, report.title()),
                                 "severity",
                                 report.severity(),
                                 "declared",

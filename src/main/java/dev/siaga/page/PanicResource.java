@@ -1,10 +1,10 @@
 package dev.siaga.page;
 
+import dev.siaga.page.PageAccess.Allowed;
 import dev.siaga.page.PageAccess.Entry;
 import dev.siaga.page.Pages.Guest;
 import dev.siaga.page.Pages.Outcome;
 import dev.siaga.page.PanicDesk.Report;
-import dev.siaga.rules.page.EstateLine;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.Consumes;
@@ -51,10 +51,19 @@ class PanicResource {
         Visit visit = Visit.of(headers, language);
         Instant now = Instant.now();
         return switch (access.enterByToken(visit, now)) {
-            case Entry.Granted visitor ->
-                page(visit, visitor, now, Optional.ofNullable(chosen).orElse(""), Outcome.ASKED, "");
+            case Entry.Granted visitor -> {
+                Allowed allowed = access.declares(visitor, updates.board().namespaces(), now);
+                Outcome outcome = allowed.namespaces().isEmpty() && !allowed.certain() ? Outcome.UNSURE : Outcome.ASKED;
+                yield page(
+                        visit,
+                        visitor,
+                        allowed.namespaces(),
+                        Optional.ofNullable(chosen).orElse(""),
+                        outcome,
+                        "");
+            }
             case Entry.Refused _ -> answers.refused(visit);
-            case Entry.Undecided _ -> answers.undecided();
+            case Entry.Undecided _ -> answers.undecided(visit);
         };
     }
 
@@ -78,9 +87,9 @@ class PanicResource {
         Instant now = Instant.now();
         return switch (access.enterByToken(visit, now)) {
             case Entry.Granted visitor ->
-                page(visit, visitor, now, namespace, declare(visitor, report, now), report.name());
+                page(visit, visitor, List.of(), namespace, declare(visitor, report, now), report.name());
             case Entry.Refused _ -> answers.refused(visit);
-            case Entry.Undecided _ -> answers.undecided();
+            case Entry.Undecided _ -> answers.undecided(visit);
         };
     }
 
@@ -96,21 +105,23 @@ class PanicResource {
 
     /** Only where an estate is: nobody is told of incidents anywhere else. */
     private Outcome declare(Entry.Granted visitor, Report report, Instant now) {
-        return namespaces(visitor, now).contains(report.namespace())
-                ? desk.declare(visitor.name(), report, now)
-                : Outcome.DENIED;
-    }
-
-    private List<String> namespaces(Entry.Granted visitor, Instant now) {
-        return updates.board().estates().stream()
-                .map(EstateLine::namespace)
-                .distinct()
-                .filter(access.declares(visitor, now))
-                .toList();
+        if (!updates.board().namespaces().contains(report.namespace())) {
+            return Outcome.DENIED;
+        }
+        Allowed allowed = access.declares(visitor, List.of(report.namespace()), now);
+        if (allowed.namespaces().isEmpty()) {
+            return allowed.certain() ? Outcome.DENIED : Outcome.UNSURE;
+        }
+        return desk.declare(visitor.name(), report, now);
     }
 
     private Response page(
-            Visit visit, Entry.Granted visitor, Instant now, String chosen, Outcome outcome, String incident) {
+            Visit visit,
+            Entry.Granted visitor,
+            List<String> namespaces,
+            String chosen,
+            Outcome outcome,
+            String incident) {
         Guest guest = answers.guest(visit, visitor.name());
         String nonce = UUID.randomUUID().toString().replace("-", "").substring(0, NONCE_LENGTH);
         return answers.page(
@@ -119,9 +130,10 @@ class PanicResource {
                     case DONE -> Response.Status.CREATED;
                     case OFTEN -> Response.Status.TOO_MANY_REQUESTS;
                     case DENIED -> Response.Status.FORBIDDEN;
+                    case UNSURE -> Response.Status.SERVICE_UNAVAILABLE;
                     case FAILED -> Response.Status.BAD_GATEWAY;
                 },
                 guest,
-                Pages.panic(guest, namespaces(visitor, now), chosen, nonce, outcome, incident));
+                Pages.panic(guest, namespaces, chosen, nonce, outcome, incident));
     }
 }

@@ -46,6 +46,9 @@ interface PanicWords {
     String denied();
 
     @Message
+    String unsure();
+
+    @Message
     String failed();
 
     @Message

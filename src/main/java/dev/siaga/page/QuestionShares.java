@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How many questions a second the API server is asked, and for whom: whoever brings tokens that nobody knows uses up their own share, and no user's.
+ * How often the API server is asked, and for whom: whoever brings tokens that nobody knows uses up their own share, and no user's.
  */
 final class QuestionShares {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -13,7 +13,8 @@ final class QuestionShares {
     private final Allowance behind = new Allowance(5, SECOND);
     private final Allowance connected = new Allowance(20, SECOND);
     private final Allowance tokens = new Allowance(100, SECOND);
-    private final Allowance users = new Allowance(20, SECOND);
+    /** One view asks for every namespace with an estate, and the answers hold for a minute. */
+    private final Allowance users = new Allowance(1200, Verdicts.FRESH);
 
     /** Whose token is this? */
     boolean token(Source.Address from, Instant now) {

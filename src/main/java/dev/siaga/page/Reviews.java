@@ -1,5 +1,6 @@
 package dev.siaga.page;
 
+import dev.siaga.operator.AtOnce;
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
@@ -8,9 +9,12 @@ import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuild
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -22,17 +26,22 @@ class Reviews {
     static final String AUDIENCE = "siaga-page";
     private static final Logger LOG = Logger.getLogger(Reviews.class);
     private static final int LONGEST_TOKEN = 8192;
+    /** Longer than a question waits. So a view waits once for a silent API server, not once for each namespace. */
+    private static final Duration LEFT_ALONE = Duration.ofSeconds(10);
+    /** Differs between two tokens of a user who has the same rights with both. */
+    private static final String TOKEN_ID = "authentication.kubernetes.io/credential-id";
 
-    private final KubernetesClient client;
+    private final AtOnce api;
     private final Verdicts<Optional<UserInfo>> users = new Verdicts<>();
     /** Apart, so that tokens that nobody knows push out none that is known. */
     private final Verdicts<Optional<UserInfo>> strangers = new Verdicts<>();
 
     private final Verdicts<Boolean> rights = new Verdicts<>();
     private final QuestionShares shares = new QuestionShares();
+    private volatile Instant silentUntil = Instant.MIN;
 
     Reviews(KubernetesClient client) {
-        this.client = client;
+        this.api = new AtOnce(client);
     }
 
     /** Whose token it is. */
@@ -50,39 +59,46 @@ class Reviews {
             return new Review.Invalid();
         }
         String print = Token.fingerprint(token);
-        Verdicts<Optional<UserInfo>> known = users.knows(print) ? users : strangers;
-        Optional<Optional<UserInfo>> whose =
-                known.of(print, now, () -> ask(shares.token(from, now), () -> review(token)));
-        if (known == strangers) {
+        Supplier<Optional<Optional<UserInfo>>> asked =
+                () -> shares.token(from, now) ? Optional.of(review(token)) : Optional.empty();
+        Optional<Optional<UserInfo>> whose;
+        if (users.knows(print)) {
+            whose = users.of(print, now, () -> unlessSilent(now, asked));
+        } else {
+            // A token that holds up an authenticator must not stop the questions of everybody else.
+            whose = strangers.of(print, now, () -> answer(asked, () -> {}));
             whose.filter(Optional::isPresent).ifPresent(user -> users.learn(print, user, now));
         }
         return whose.map(user -> user.<Review>map(Review.Valid::new).orElseGet(Review.Invalid::new))
                 .orElseGet(Review.Unanswered::new);
     }
 
-    /** Whether the user may, in one namespace or, where that is empty, in all; no while nobody can tell. */
-    boolean may(UserInfo user, String verb, String resource, String namespace, Instant now) {
-        String question =
-                String.join("\n", user.getUsername(), String.valueOf(user.getGroups()), verb, resource, namespace);
-        return rights.of(
-                        question,
-                        now,
-                        () -> ask(shares.user(user.getUsername(), now), () -> access(user, verb, resource, namespace)))
-                .orElse(false);
+    /** Whether the user may, in one namespace or, where that is empty, in all. Empty while nobody can tell. */
+    Optional<Boolean> may(UserInfo user, String verb, String resource, String namespace, Instant now) {
+        Supplier<Optional<Boolean>> asked = () -> shares.user(user.getUsername(), now)
+                ? Optional.of(access(user, verb, resource, namespace))
+                : Optional.empty();
+        String question = Token.fingerprint(String.join("\n", identity(user), verb, resource, namespace));
+        return rights.of(question, now, () -> unlessSilent(now, asked));
     }
 
-    private interface Question<V> {
-        V ask();
+    /** All that an authorizer judges by. A token's scopes, as OpenShift has them, are among the extras. */
+    private static String identity(UserInfo user) {
+        var extra = new TreeMap<>(user.getExtra());
+        extra.remove(TOKEN_ID);
+        return String.join("\n", user.getUsername(), user.getUid(), String.valueOf(user.getGroups()), extra.toString());
     }
 
-    private <V> Optional<V> ask(boolean granted, Question<V> question) {
-        if (!granted) {
-            return Optional.empty();
-        }
+    private <V> Optional<V> unlessSilent(Instant now, Supplier<Optional<V>> asked) {
+        return now.isBefore(silentUntil) ? Optional.empty() : answer(asked, () -> silentUntil = now.plus(LEFT_ALONE));
+    }
+
+    private static <V> Optional<V> answer(Supplier<Optional<V>> asked, Runnable failed) {
         try {
-            return Optional.of(question.ask());
+            return asked.get();
         } catch (KubernetesClientException e) {
             LOG.debugf(e, "the API server doesn't review");
+            failed.run();
             return Optional.empty();
         }
     }
@@ -92,7 +108,8 @@ class Reviews {
     }
 
     private Optional<UserInfo> review(String token, List<String> audiences) {
-        TokenReview answer = client.tokenReviews()
+        TokenReview answer = api.client()
+                .tokenReviews()
                 .create(new TokenReviewBuilder()
                         .withNewSpec()
                         .withToken(token)
@@ -108,7 +125,8 @@ class Reviews {
     }
 
     private boolean access(UserInfo user, String verb, String resource, String namespace) {
-        var answer = client.authorization()
+        var answer = api.client()
+                .authorization()
                 .v1()
                 .subjectAccessReview()
                 .create(new SubjectAccessReviewBuilder()

@@ -1,7 +1,9 @@
 package dev.siaga.page;
 
+import dev.siaga.page.PageAccess.Allowed;
 import dev.siaga.page.PageAccess.Entry;
 import dev.siaga.page.Pages.Guest;
+import dev.siaga.page.Pages.Shown;
 import dev.siaga.rules.page.Board;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
@@ -19,7 +21,7 @@ import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.Predicate;
+import java.util.Set;
 
 /** The page, the part of it that changes, and the stream that says when. */
 @Path("/")
@@ -58,7 +60,7 @@ class StatusResource {
                                 .build();
             }
             case Entry.Refused _ -> answers.refused(visit);
-            case Entry.Undecided _ -> answers.undecided();
+            case Entry.Undecided _ -> answers.undecided(visit);
         };
     }
 
@@ -73,7 +75,7 @@ class StatusResource {
             case Entry.Granted visitor -> show(visit, visitor, now, false);
             case Entry.Refused _ ->
                 Response.status(Response.Status.UNAUTHORIZED).build();
-            case Entry.Undecided _ -> answers.undecided();
+            case Entry.Undecided _ -> answers.undecided(visit);
         };
     }
 
@@ -103,14 +105,17 @@ class StatusResource {
 
     private Response show(Visit visit, Entry.Granted visitor, Instant now, boolean whole) {
         Board all = updates.board();
-        Predicate<String> sees = access.sees(visitor, now);
-        Board board = all.of(sees);
-        boolean hidden = board.estates().isEmpty() && !all.estates().isEmpty();
+        Allowed allowed = access.sees(visitor, all.namespaces(), now);
+        Board board = all.of(Set.copyOf(allowed.namespaces())::contains);
+        Shown shown = Shown.UNSURE;
+        if (allowed.certain()) {
+            shown = board.estates().isEmpty() && !all.estates().isEmpty() ? Shown.FORBIDDEN : Shown.ALLOWED;
+        }
         Guest guest = answers.guest(visit, visitor.name());
         return answers.page(
-                hidden ? Response.Status.FORBIDDEN : Response.Status.OK,
+                shown == Shown.FORBIDDEN ? Response.Status.FORBIDDEN : Response.Status.OK,
                 guest,
-                whole ? Pages.status(board, guest, now, hidden) : Pages.view(board, guest, now, hidden));
+                whole ? Pages.status(board, guest, now, shown) : Pages.view(board, guest, now, shown));
     }
 
     private static OutboundSseEvent event(Sse sse, String name, long number) {

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 final class Verdicts<V> {
     static final Duration FRESH = Duration.ofMinutes(1);
     static final Duration TIDED_OVER = Duration.ofMinutes(10);
-    private static final int MOST = 2000;
+    private static final int MOST = 10_000;
 
     private record Said<V>(V verdict, Instant at) {}
 

@@ -59,6 +59,8 @@ interface Words {
 
     String noneSeen(String user);
 
+    String rightsUnsure();
+
     String notSettled();
 
     String level(int level);

@@ -2,12 +2,13 @@
 (() => {
   'use strict';
   const QUIET = 25000; // two heartbeats that didn't come
+  const AGAIN = 5000; // between two tries to open the stream
   const link = document.getElementById('link');
   const news = document.getElementById('news');
   const sifter = document.getElementById('sift');
   const wanted = document.getElementById('wanted');
   const sifted = document.getElementById('sifted');
-  let heard = 0, fetching = false, again = false;
+  let stream, opened, heard, shown = Date.now(), fetching = false, again = false;
 
   const view = () => document.getElementById('view');
 
@@ -80,7 +81,7 @@
     if (fetching) { again = true; return; }
     fetching = true;
     try {
-      const answer = await fetch('/view?lang=' + document.documentElement.lang, { cache: 'no-store' });
+      const answer = await fetch('/view?lang=' + document.documentElement.lang, { cache: 'no-store', signal: AbortSignal.timeout(QUIET) });
       if (answer.status === 401) { location.reload(); return; }
       if (answer.ok || answer.status === 403) {
         const fresh = view().cloneNode(false);
@@ -91,16 +92,33 @@
         patch(view(), fresh);
         if (focused && document.getElementById(focused)) document.getElementById(focused).focus();
         announce();
+        shown = Date.now();
+        say('live');
       }
     } catch (e) {
-      // The stream says that the connection is lost.
+      // What is shown grows old, and watch() says so.
     } finally {
       fetching = false;
       if (again) { again = false; refresh(); }
     }
   }
 
-  function alive() { heard = Date.now(); say('live'); }
+  function listen() {
+    if (stream) stream.close();
+    stream = new EventSource('/events');
+    opened = heard = Date.now();
+    for (const event of ['beat', 'change']) stream.addEventListener(event, () => { heard = Date.now(); refresh(); });
+  }
+
+  // A browser never opens a stream again that was refused, as by an ingress while the operator starts. Nor does it notice a dead line.
+  function watch() {
+    const now = Date.now();
+    if (now - shown > QUIET) say('lost');
+    if (now - heard > QUIET || stream.readyState === EventSource.CLOSED && now - opened > AGAIN) {
+      listen();
+      refresh();
+    }
+  }
 
   sifter.hidden = false;
   sifter.addEventListener('submit', (event) => event.preventDefault());
@@ -119,9 +137,6 @@
 
   say('connecting');
   announce();
-  const stream = new EventSource('/events');
-  stream.addEventListener('beat', () => { const first = heard === 0 || Date.now() - heard > QUIET; alive(); if (first) refresh(); });
-  stream.addEventListener('change', () => { alive(); refresh(); });
-  stream.addEventListener('error', () => { if (Date.now() - heard > QUIET) say('lost'); });
-  setInterval(() => { if (heard && Date.now() - heard > QUIET) say('lost'); }, 1000);
+  listen();
+  setInterval(watch, 1000);
 })();

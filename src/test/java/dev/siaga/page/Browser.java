@@ -147,6 +147,11 @@ public final class Browser implements AutoCloseable {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
     }
 
+    /** The page's clock jumps ahead, so that no test waits for it. */
+    void later(Duration time) {
+        driver.executeScript("const now = Date.now; Date.now = () => now() + %d".formatted(time.toMillis()));
+    }
+
     void zone(String name) {
         driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", name));
     }

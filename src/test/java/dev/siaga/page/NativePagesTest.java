@@ -40,9 +40,14 @@ class NativePagesTest {
 
     @Test
     void the_status_of_a_full_board() {
-        rendered(Pages.status(new Board(NOON, "jakarta", false, List.of(estate(), bare())), GUEST, NOON, false));
-        rendered(Pages.view(new Board(NOON, "jakarta", true, List.of()), GUEST, NOON, true));
-        rendered(Pages.view(new Board(NOON, "jakarta", true, List.of()), GUEST, NOON, false));
+        rendered(Pages.status(
+                new Board(NOON, "jakarta", false, List.of(estate(), bare())), GUEST, NOON, Pages.Shown.ALLOWED));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Pages.Shown.class)
+    void the_view_of_an_empty_board(Pages.Shown shown) {
+        rendered(Pages.view(new Board(NOON, "jakarta", true, List.of()), GUEST, NOON, shown));
     }
 
     @ParameterizedTest

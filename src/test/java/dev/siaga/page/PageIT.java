@@ -259,9 +259,9 @@ class PageIT {
         String support = token("support", null);
         assertEquals(201, panic(support, "00000000000a", Map.of()).statusCode());
         assertEquals(201, panic(support, "00000000000a", Map.of()).statusCode(), "sent twice, declared once");
-        assertEquals(2, onPage().size());
-        assertEquals(429, panic(support, "00000000000b", Map.of()).statusCode());
-        assertEquals(2, onPage().size());
+        assertEquals(201, panic(support, "00000000000b", Map.of()).statusCode(), "the third");
+        assertEquals(429, panic(support, "00000000000e", Map.of()).statusCode());
+        assertEquals(3, onPage().size());
         assertEquals(
                 403, panic(token("reader", null), "00000000000c", Map.of()).statusCode(), "may not create incidents");
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.siaga.adapter.ClientsOnly;
+import dev.siaga.lab.Patience;
 import dev.siaga.rules.page.Board;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.test.junit.QuarkusTest;
@@ -19,8 +20,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pictures of a given board in a real browser, under the page's own content security policy. */
+/** A given board in a real browser, behind an ingress that may fail and under the page's own content security policy. */
 @QuarkusTest
 @TestProfile(ClientsOnly.class)
 class PictureIT {
@@ -50,6 +55,10 @@ class PictureIT {
     private HttpServer server;
     private Browser browser;
     private volatile Board board;
+    /** Paths at which an ingress finds no operator. */
+    private final Set<String> away = ConcurrentHashMap.newKeySet();
+
+    private final Semaphore streams = new Semaphore(0);
 
     @BeforeEach
     void serve() throws IOException {
@@ -100,8 +109,48 @@ class PictureIT {
         assertTrue(browser.text("#link").contains("Live"));
     }
 
+    @Test
+    void a_page_whose_stream_was_refused_opens_it_again() throws InterruptedException {
+        board = GivenBoard.of(OTHERS.subList(0, 2));
+        away.add("/events");
+        browser.open("/");
+        assertTrue(streams.tryAcquire(SOON.toSeconds(), TimeUnit.SECONDS), "asked for the stream");
+
+        away.clear();
+        board = GivenBoard.of(List.of("semarang", "jakarta"));
+        browser.later(Duration.ofSeconds(5));
+
+        assertTrue(streams.tryAcquire(SOON.toSeconds(), TimeUnit.SECONDS), "asked again");
+        browser.await(SOON, "svg.picture", "semarang");
+    }
+
+    @Test
+    void a_page_that_hears_of_changes_and_gets_none_of_them_is_not_called_live() {
+        board = GivenBoard.of(OTHERS.subList(0, 2));
+        browser.open("/");
+        browser.await(SOON, "#link", "Live");
+
+        away.add("/view");
+        browser.later(Duration.ofSeconds(25));
+        browser.await(SOON, "#link", "Connection lost");
+        Patience.throughout(
+                Duration.ofSeconds(2), () -> assertTrue(browser.text("#link").contains("Connection lost")));
+
+        away.clear();
+        browser.await(SOON, "#link", "Live");
+    }
+
     private void answer(HttpExchange asked) throws IOException {
         String path = asked.getRequestURI().getPath();
+        boolean refused = away.contains(path);
+        if (path.equals("/events")) {
+            streams.release();
+        }
+        if (refused) {
+            asked.sendResponseHeaders(502, -1);
+            asked.close();
+            return;
+        }
         asked.getResponseHeaders()
                 .add(
                         "Content-Security-Policy",
@@ -117,8 +166,9 @@ class PictureIT {
 
     private String page(boolean whole) {
         Pages.Guest guest = new Pages.Guest("dewi", Locale.ENGLISH, "key", "1");
-        TemplateInstance page =
-                whole ? Pages.status(board, guest, board.at(), false) : Pages.view(board, guest, board.at(), false);
+        TemplateInstance page = whole
+                ? Pages.status(board, guest, board.at(), Pages.Shown.ALLOWED)
+                : Pages.view(board, guest, board.at(), Pages.Shown.ALLOWED);
         return page.setLocale(Locale.ENGLISH).render();
     }
 

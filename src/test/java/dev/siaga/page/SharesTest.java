@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.page.Reviews.Review;
 import dev.siaga.page.Source.Address;
+import io.fabric8.kubernetes.api.model.authentication.UserInfoBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +57,24 @@ class SharesTest {
 
         assertInstanceOf(Review.Unanswered.class, reviews.whose("junk", STRANGER, NOON));
         var dewi = assertInstanceOf(Review.Valid.class, reviews.whose("dewis", DEWI, NOON));
-        assertTrue(reviews.may(dewi.user(), "create", "incidents", "orders", NOON));
+        assertEquals(Optional.of(true), reviews.may(dewi.user(), "create", "incidents", "orders", NOON));
+    }
+
+    @Test
+    void a_token_with_other_scopes_is_judged_by_itself_and_a_second_one_of_the_same_kind_is_not() {
+        may(Map.of("authentication.kubernetes.io/credential-id", List.of("JTI=1")));
+        int asked = server.getRequestCount();
+
+        may(Map.of("authentication.kubernetes.io/credential-id", List.of("JTI=2")));
+        assertEquals(asked, server.getRequestCount());
+
+        may(Map.of("scopes.authorization.openshift.io", List.of("user:info")));
+        assertEquals(asked + 1, server.getRequestCount());
+    }
+
+    private void may(Map<String, List<String>> extra) {
+        var user = new UserInfoBuilder().withUsername("dewi").withExtra(extra).build();
+        assertEquals(Optional.of(true), reviews.may(user, "create", "incidents", "orders", NOON));
     }
 
     @Test

@@ -153,7 +153,7 @@ class ViewTest {
     }
 
     private static String rendered(Board board) {
-        String html = Pages.view(board, new Pages.Guest("dewi", Locale.ENGLISH, "", "1"), NOON, false)
+        String html = Pages.view(board, new Pages.Guest("dewi", Locale.ENGLISH, "", "1"), NOON, Pages.Shown.ALLOWED)
                 .setLocale(Locale.ENGLISH)
                 .render();
         assertFalse(html.contains("NOT_FOUND"), html);

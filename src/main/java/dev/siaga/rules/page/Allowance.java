@@ -37,4 +37,9 @@ public final class Allowance {
         earlier.addLast(now);
         return true;
     }
+
+    /** What was taken at that time wasn't used. */
+    public synchronized void giveBack(String who, Instant takenAt) {
+        taken.getOrDefault(who, new ArrayDeque<>()).removeLastOccurrence(takenAt);
+    }
 }

@@ -16,6 +16,11 @@ public record Board(Instant at, String city, boolean settled, List<EstateLine> e
         return Light.worst(estates.stream().map(EstateLine::light));
     }
 
+    /** Each one with an estate, once. */
+    public List<String> namespaces() {
+        return estates.stream().map(EstateLine::namespace).distinct().toList();
+    }
+
     /** What of it somebody may see. */
     public Board of(Predicate<String> namespaces) {
         return new Board(
