@@ -94,8 +94,9 @@ spec:
               dryRun:
                 default: false
                 description: "True changes nothing anywhere: what would be done is\
-                  \ shown in status and as an Event. Leases of an estate that is already\
-                  \ guarded go on being renewed."
+                  \ shown in status and as an Event. An estate that is already guarded\
+                  \ keeps its leases, and its -rw and -ro Services go on following\
+                  \ its database."
                 type: "boolean"
               failback:
                 default: "Manual"

@@ -174,7 +174,7 @@ public record FailoverPolicySpec(
 
         @Default("false")
         @JsonPropertyDescription(
-                "True changes nothing anywhere: what would be done is shown in status and as an Event. Leases of an estate that is already guarded go on being renewed.")
+                "True changes nothing anywhere: what would be done is shown in status and as an Event. An estate that is already guarded keeps its leases, and its -rw and -ro Services go on following its database.")
         Boolean dryRun,
 
         @JsonPropertyDescription(
