@@ -605,8 +605,8 @@ spec:
                     description: "The volumeClaimTemplates of the members' StatefulSet\
                       \ that hold the database. Their claims are deleted when this\
                       \ city's data has forked from the new primary's in a way that\
-                      \ can't be rewound, so that it is cloned anew; no other claim\
-                      \ is ever touched."
+                      \ can't be rewound, or needs WAL that the primary has removed,\
+                      \ so that it is cloned anew; no other claim is ever touched."
                     items:
                       maxLength: 63
                       minLength: 1

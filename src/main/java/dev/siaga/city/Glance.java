@@ -55,7 +55,9 @@ record Glance(CloseLook by, Evidence.Observed before, Member.Running leader, Pod
 
     /** A replica that still streams is as far behind as it was. */
     private Member behind(Member member, Member.Running now) {
-        return member instanceof Member.Running replica ? replica.following(leader.position(), now.position()) : member;
+        return member instanceof Member.Running replica && replica.streaming()
+                ? replica.following(leader.position(), now.position())
+                : member;
     }
 
     /** Whether the same members are shown as the same. How far they are, each writes into its Pod all the time. */

@@ -90,6 +90,9 @@ final class MemberQuestion {
         PatroniIdentity who = status.patroni();
         boolean itself = who.is(estate.local().scope(), name);
         estate.looks().strangers().answered(name, itself);
+        if (itself && status.received().isPresent() && !status.streams()) {
+            estate.streams().stalls().restores(status.restores());
+        }
         return itself
                 ? answer
                 : new PatroniAnswer.Unparseable<>("another Patroni answers at its address: %.63s of the cluster %.63s"

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.siaga.adapter.patroni.ConfigText;
 import dev.siaga.adapter.patroni.PatroniConfig;
+import dev.siaga.adapter.patroni.Retention;
 import dev.siaga.adapter.patroni.StandbyCluster;
 import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.estate.LocalCity;
@@ -80,6 +81,15 @@ public class PatroniNotes {
     public Optional<Object> lock(LocalCity city) {
         return PatroniStore.lock(city.scope(), source(city))
                 .map(lock -> lock.getMetadata().getResourceVersion());
+    }
+
+    /** What this member keeps for others. Empty unless it has the lock: only that one tells. */
+    Optional<Retention> retention(LocalCity city, String leader) {
+        return PatroniStore.lock(city.scope(), source(city))
+                .filter(lock -> PatroniStore.leader(lock).equals(Optional.of(leader)))
+                .map(lock -> lock.getMetadata().getAnnotations())
+                .flatMap(notes -> configuration(city)
+                        .flatMap(config -> Retention.of(config, Optional.ofNullable(notes.get("slots")), leader)));
     }
 
     /** Whether Patroni's lock has been free for so long: nobody holds it, or it wasn't renewed in its time. Free, too, where nobody ever led. */

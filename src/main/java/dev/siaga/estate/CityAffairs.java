@@ -3,6 +3,7 @@ package dev.siaga.estate;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Soundness;
 import dev.siaga.rules.failover.Timing;
 import dev.siaga.rules.placement.Placement;
@@ -46,6 +47,8 @@ public final class CityAffairs {
     private volatile Optional<Finding> reporting = Optional.empty();
     private volatile Optional<Costs> costs = Optional.empty();
     private volatile Optional<Maker> maker = Optional.empty();
+    private volatile List<String> stalled = List.of();
+    private volatile Optional<Lsn> walFrom = Optional.empty();
 
     public void placed(Placement seen) {
         placement = Optional.of(seen);
@@ -123,6 +126,16 @@ public final class CityAffairs {
         costs = seen;
     }
 
+    /** The replicas that have received no WAL for long. */
+    public void stalled(List<String> members) {
+        stalled = List.copyOf(members);
+    }
+
+    /** From where on its primary keeps WAL, while another city needs to know. */
+    public void keepsWal(Optional<Lsn> from) {
+        walFrom = from;
+    }
+
     public void reporting(Optional<Finding> seen) {
         reporting = seen;
     }
@@ -148,7 +161,15 @@ public final class CityAffairs {
 
     CityFindings findings() {
         return new CityFindings(
-                load, latency, backup, reporting, Optional.empty(), maker.map(Maker::word), Ways.UNKNOWN, costs);
+                load,
+                latency,
+                backup,
+                reporting,
+                Optional.empty(),
+                maker.map(Maker::word),
+                Ways.UNKNOWN,
+                costs,
+                walFrom.map(Lsn::bytes));
     }
 
     /** What this city tells the others of its users. */
@@ -159,6 +180,7 @@ public final class CityAffairs {
     public Beacon.Standing standing() {
         List<String> degraded = new ArrayList<>(findings().degraded());
         passing.ifPresent(degraded::add);
+        stalled.forEach(member -> degraded.add("its member %s receives no WAL".formatted(member)));
         new TreeMap<>(services).forEach((service, serving) -> {
             if (serving != Serving.MAIN) {
                 degraded.add("its service %s %s"

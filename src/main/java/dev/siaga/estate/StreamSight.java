@@ -30,6 +30,7 @@ public final class StreamSight {
 
     private final OperatorClock clock;
     private final DetourSight detours;
+    private final StallSight stalls;
     private Map<String, Lsn> counted = Map.of();
     private long countedOn;
     private long enoughAt;
@@ -47,11 +48,16 @@ public final class StreamSight {
     StreamSight(OperatorClock clock) {
         this.clock = clock;
         this.detours = new DetourSight(clock);
+        this.stalls = new StallSight(clock);
         this.enoughAt = clock.nanoTime();
     }
 
     public DetourSight detours() {
         return detours;
+    }
+
+    public StallSight stalls() {
+        return stalls;
     }
 
     /** @param stops within which a Patroni that stands still is ended, with its database */
@@ -185,7 +191,8 @@ public final class StreamSight {
                 since(namedAt),
                 holderLost,
                 certainlyDeaf(evidence),
-                detours.detours());
+                detours.detours(),
+                stalls.stalls());
     }
 
     private Duration since(long nanos) {

@@ -178,6 +178,7 @@ class FailoverActs {
     }
 
     private Optional<String> follow(EstateRuntime estate, QuorumReading basis, Follow f) {
+        f.divergence().ifPresent(estate.streams().stalls()::turns);
         return told(estate, f.epoch(), f.divergence())
                 .or(() -> unless(standingBy.mayTurn(estate), ANOTHER_WROTE))
                 .or(() -> StreamEnd.takeBack(estate, basis))
@@ -213,8 +214,8 @@ class FailoverActs {
     /** First nobody may hold the lock; the data goes only when the city has turned to the new primary, which the next decisions see to. */
     private Optional<String> reclone(EstateRuntime estate, FailoverDecision.Reclone r) {
         boolean begun = estate.permit() instanceof Permit.Recloning;
-        Optional<String> obstacle = told(estate, r.epoch(), r.divergence())
-                .or(() -> unless(standingBy.reclone(estate, r.epoch(), r.olderThan()), ANOTHER_WROTE));
+        Optional<String> obstacle =
+                told(estate, r.epoch(), r.divergence()).or(() -> unless(standingBy.reclone(estate, r), ANOTHER_WROTE));
         if (obstacle.isPresent() || !begun) {
             return obstacle;
         }

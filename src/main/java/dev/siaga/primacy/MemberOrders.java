@@ -35,6 +35,7 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniNotes 
         Optional<String> obstacle = order(estate, name, patroni::reinitialize);
         if (obstacle.isEmpty()) {
             estate.looks().starts().cloned(name);
+            estate.streams().stalls().cloned(name);
         }
         return obstacle;
     }

@@ -85,7 +85,8 @@ public class StandingBy {
     }
 
     /** Says that this city's data is made anew: until it is a standby again, no member may hold the lock. */
-    public boolean reclone(EstateRuntime estate, long epoch, Instant olderThan) {
+    public boolean reclone(EstateRuntime estate, FailoverDecision.Reclone decision) {
+        long epoch = decision.epoch();
         Permits.Stored stored = permits.read(estate.key());
         if (stored.permit() instanceof Permit.Recloning) {
             return true;
@@ -95,10 +96,20 @@ public class StandingBy {
             case Permit.Recloning _ -> true;
             case Permit.Primary held ->
                 held.epoch() < epoch && held.endedAt(estate.clock().now());
-            case Permit.Standby standby -> standby.epoch() < epoch;
+            case Permit.Standby standby ->
+                standby.epoch() < epoch || standby.epoch() == epoch && anew(estate, decision);
             case Permit.Absent _ -> false;
         };
-        return due && write(estate, stored, new Permit.Recloning(epoch, olderThan));
+        return due && write(estate, stored, new Permit.Recloning(epoch, decision.olderThan()));
+    }
+
+    /**
+     * A fork is told before a city follows, but removed WAL only afterwards. So its permit doesn't show whether it was
+     * cloned since, as by another replica while this one slept: only a decision of this moment counts.
+     */
+    private static boolean anew(EstateRuntime estate, FailoverDecision.Reclone decision) {
+        return decision.reason() == Reason.WAL_REMOVED
+                && decision.olderThan().isAfter(estate.clock().now());
     }
 
     /**
@@ -136,9 +147,13 @@ public class StandingBy {
     /** The same, once all of the city's data has been made anew. */
     public boolean recloned(EstateRuntime estate, long epoch) {
         Permits.Stored stored = permits.read(estate.key());
-        return stored.permit() instanceof Permit.Recloning
+        boolean done = stored.permit() instanceof Permit.Recloning
                 && stored.permit().epoch() <= epoch
                 && standby(estate, stored, epoch);
+        if (done) {
+            estate.streams().stalls().recloned();
+        }
+        return done;
     }
 
     private boolean standby(EstateRuntime estate, Permits.Stored stored, long epoch) {

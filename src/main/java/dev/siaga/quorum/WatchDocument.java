@@ -30,8 +30,9 @@ record WatchDocument(
         String maker,
         List<String> degraded,
         Map<String, Long> wayMicros,
-        CostDocument costs) {
-    static final WatchDocument NONE = new WatchDocument(null, null, null, null, null, null, null, null, null);
+        CostDocument costs,
+        Long walFrom) {
+    static final WatchDocument NONE = new WatchDocument(null, null, null, null, null, null, null, null, null, null);
 
     CityFindings parse() {
         return new CityFindings(
@@ -42,7 +43,8 @@ record WatchDocument(
                 Optional.ofNullable(streaming),
                 Optional.ofNullable(maker),
                 ways(),
-                Optional.ofNullable(costs).map(CostDocument::parse));
+                Optional.ofNullable(costs).map(CostDocument::parse),
+                Optional.ofNullable(walFrom).filter(bytes -> bytes >= 0));
     }
 
     List<String> weaknesses() {
@@ -59,7 +61,8 @@ record WatchDocument(
                 found.maker().orElse(null),
                 degraded,
                 document(found.ways()),
-                found.costs().map(CostDocument::of).orElse(null));
+                found.costs().map(CostDocument::of).orElse(null),
+                found.walFrom().orElse(null));
     }
 
     private Ways ways() {

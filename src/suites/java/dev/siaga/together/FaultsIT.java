@@ -17,6 +17,7 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.lab.estate.PartitionIT",
             "dev.siaga.lab.estate.SuccessionIT",
             "dev.siaga.lab.estate.SlotsIT",
+            "dev.siaga.lab.estate.RemovedWalIT",
             "dev.siaga.lab.estate.RefusedServiceIT",
             "dev.siaga.lab.estate.PromotionUnderWayIT",
             "dev.siaga.lab.estate.LineageIT",

@@ -36,6 +36,14 @@ final class AnsweringPatroni extends PatroniClient {
     Role leading = Role.PRIMARY;
     Optional<StandbyCluster> standby = Optional.empty();
     Duration ttl = Duration.ofSeconds(20);
+    /** Where those stand that receive nothing. */
+    final Map<String, Lsn> stuck = new HashMap<>();
+
+    /** What Patroni says of how those are fed. */
+    Optional<String> stuckAs = Optional.empty();
+
+    boolean replayPaused;
+
     /** Who answers in a member's place. */
     final Map<String, PatroniIdentity> others = new HashMap<>();
     /** Each question, and whom. */
@@ -58,7 +66,8 @@ final class AnsweringPatroni extends PatroniClient {
     public PatroniAnswer<MemberStatus> status(PatroniMember member) {
         String host = member.address().getHost();
         boolean leads = host.equals("a");
-        Optional<Lsn> at = Optional.of(new Lsn(position)).filter(_ -> open);
+        Optional<Lsn> at =
+                Optional.of(stuck.getOrDefault(host, new Lsn(position))).filter(_ -> open);
         return answer(
                 "status",
                 member,
@@ -71,8 +80,10 @@ final class AnsweringPatroni extends PatroniClient {
                         at.filter(_ -> !leads),
                         at.filter(_ -> !leads),
                         Optional.empty(),
-                        false,
-                        Optional.of("streaming").filter(_ -> !leads),
+                        replayPaused && !leads,
+                        stuck.containsKey(host)
+                                ? stuckAs
+                                : Optional.of("streaming").filter(_ -> !leads),
                         List.of(),
                         false,
                         false,

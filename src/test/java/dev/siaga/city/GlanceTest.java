@@ -65,6 +65,21 @@ class GlanceTest extends ObservedCity {
                         .toList());
     }
 
+    @Test
+    void a_replica_without_a_stream_stays_where_it_was_seen() {
+        patroni.stuck.put("b", new Lsn(50));
+        pods = List.of(pods.getFirst(), pod("b", "stuck", 1));
+        observer.look(jakarta);
+        Glance glance = Glance.enough(jakarta, pods, clock.now()).orElseThrow();
+        Member.Running further = glance.leader().following(new Lsn(100), new Lsn(200));
+
+        Evidence seen =
+                glance.seen(MemberQuestion.Look.of(further), clock.now()).orElseThrow();
+
+        assertEquals(
+                new Lsn(50), seen.running(Member.Role.REPLICA).orElseThrow().position());
+    }
+
     private Duration missing() {
         observer.look(jakarta);
         return ((Evidence.Observed) jakarta.evidence()).primaryMissingFor();

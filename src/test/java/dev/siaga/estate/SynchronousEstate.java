@@ -62,7 +62,15 @@ public final class SynchronousEstate {
         Snapshot s = estate.snapshot(estate.clock().now());
         var settings = awaiting(s.estate().timing().patroni(), names);
         var streams = new Streams(
-                Map.of(), time, Set.of(), Optional.empty(), time, Optional.empty(), Optional.empty(), List.of());
+                Map.of(),
+                time,
+                Set.of(),
+                Optional.empty(),
+                time,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         return new Altered(s)
                 .with(new Evidence.Observed(s.now(), List.of(), Optional.of(settings), Duration.ZERO))
                 .with(streams)

@@ -84,6 +84,11 @@ public record MemberStatus(
         return replicationState.filter(Replication.STREAMING::equals).isPresent();
     }
 
+    /** In recovery without a stream, and with a {@code restore_command}. */
+    public boolean restores() {
+        return replicationState.filter("in archive recovery"::equals).isPresent();
+    }
+
     /** The names of those that stream from this member and have caught up with it. */
     public Set<String> followers() {
         return replication.stream()

@@ -113,7 +113,7 @@ public record CityClusterSpec(
             @Default("[\"data\", \"pgdata\"]")
             @Size(min = 1, max = 8)
             @JsonPropertyDescription(
-                    "The volumeClaimTemplates of the members' StatefulSet that hold the database. Their claims are deleted when this city's data has forked from the new primary's in a way that can't be rewound, so that it is cloned anew; no other claim is ever touched.")
+                    "The volumeClaimTemplates of the members' StatefulSet that hold the database. Their claims are deleted when this city's data has forked from the new primary's in a way that can't be rewound, or needs WAL that the primary has removed, so that it is cloned anew; no other claim is ever touched.")
             List<@Size(min = 1, max = 63) @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$") String> dataClaims,
 
             @Pattern("^(None|Zalando|Percona|Crunchy|StackGres)$")

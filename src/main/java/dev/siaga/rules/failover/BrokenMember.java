@@ -16,8 +16,7 @@ final class BrokenMember {
     private BrokenMember() {}
 
     static Optional<FailoverDecision> toClone(Snapshot s, Quorum.Reachable q) {
-        boolean paused = s.estate().paused() || !s.evidence().unpaused();
-        if (paused || !keptElsewhere(s, q)) {
+        if (!mayGo(s, q)) {
             return Optional.empty();
         }
         Duration patience = s.estate().timing().recoveryTime();
@@ -29,6 +28,11 @@ final class BrokenMember {
                                 .isEmpty())
                         .findFirst()
                         .map(BrokenMember::reinitialize));
+    }
+
+    /** Whether any data of this city may be deleted now. */
+    static boolean mayGo(Snapshot s, Quorum.Reachable q) {
+        return !s.estate().paused() && s.evidence().unpaused() && keptElsewhere(s, q);
     }
 
     /** Beside this city's leader, another city has the data. */

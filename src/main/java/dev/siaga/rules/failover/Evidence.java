@@ -259,6 +259,12 @@ public sealed interface Evidence {
         return Optional.ofNullable(furthest);
     }
 
+    /** Whether a member is starting, and no other one may be running. */
+    default boolean onlyStarts() {
+        return members().stream().anyMatch(m -> m instanceof Member.Stopped down && down.starting())
+                && members().stream().noneMatch(m -> m instanceof Member.Running || m instanceof Member.Silent);
+    }
+
     /** Whether the member that should stream from another city does; empty where none should or nobody leads. */
     default Optional<Boolean> streaming() {
         return running(Member.Role.STANDBY_LEADER).map(Member.Running::streaming);

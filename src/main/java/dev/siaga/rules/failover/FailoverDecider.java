@@ -135,6 +135,7 @@ public final class FailoverDecider {
                     .or(() -> record.flatMap(r -> ServicesDown.move(s, q, r)))
                     .or(() -> record.flatMap(r -> Receiving.serving(s, q, r)))
                     .or(() -> BrokenMember.toClone(s, q))
+                    .or(() -> RemovedWal.ofReplica(s, q))
                     .or(() -> record.map(r -> ServicesDown.serve(s, q, r)))
                     .orElseGet(() -> ServicesDown.serving(h.epoch()));
         }
@@ -234,13 +235,15 @@ public final class FailoverDecider {
                             .or(() -> Receiving.standingBy(s, q))
                             .or(() -> ServicesDown.leftClosed(s))
                             .or(() -> BrokenMember.toClone(s, q))
+                            .or(() -> RemovedWal.ofCity(s, q, h))
+                            .or(() -> RemovedWal.ofReplica(s, q))
                             .orElseGet(() -> new Hold(
                                     Reason.FOLLOWING, "standby of " + h.city() + ", which holds epoch " + h.epoch()))
                     : new MarkStandby(
                             h.epoch(), Reason.FOLLOWING, "this city follows " + h.city() + " into epoch " + h.epoch());
         }
         if (s.permit().lastKnown() instanceof Permit.Recloning recloning) {
-            return Rejoin.reclone(h, recloning.until());
+            return RemovedWal.goesOn(s, h, recloning.until()).orElseGet(() -> Rejoin.reclone(h, recloning.until()));
         }
         if (!s.evidence().certainlyReadOnly()
                 && !Fence.closed(s.permit(), s.evidence(), s.now(), s.estate().timing())) {

@@ -55,6 +55,7 @@ public enum Reason {
     SWITCHOVER_WAITS(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     TWO_PRIMARIES(Event.WARNING, Holding.ADOPTING, Standstill.GUARD),
     UPSTREAM_UNKNOWN(Event.WARNING, Holding.STILL, Standstill.NOTHING),
+    WAL_REMOVED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     YIELDING(Event.NORMAL, Holding.YIELDING, Standstill.WRITES);
 
     private final Event event;

@@ -229,7 +229,7 @@ final class Rejoin {
     }
 
     /** Until the city turns to the new primary, a member that is made again may get the fork from another; its claim is dated by another's clock. */
-    private static Instant fromNowOn(Snapshot s) {
+    static Instant fromNowOn(Snapshot s) {
         return s.now().plus(s.estate().timing().margin());
     }
 

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param holderLost for how long the holder hasn't been heard of, where its database had answered this replica and doesn't any more
  * @param deaf the member of a city that stands by which certainly receives nothing any more, and leads there
  * @param detours who streams from a replica of a city that runs the primary
+ * @param stalls the members of this city that receive no WAL
  */
 public record Streams(
         Map<String, Lsn> counted,
@@ -26,7 +27,8 @@ public record Streams(
         Duration named,
         Optional<Duration> holderLost,
         Optional<String> deaf,
-        List<Detour> detours) {
+        List<Detour> detours,
+        List<Stall> stalls) {
     /** Who hasn't streamed for longer is away. */
     public static final Duration LATELY = Duration.ofSeconds(10);
 
@@ -38,11 +40,13 @@ public record Streams(
             Duration.ZERO,
             Optional.empty(),
             Optional.empty(),
+            List.of(),
             List.of());
 
     public Streams {
         counted = Map.copyOf(counted);
         lately = Set.copyOf(lately);
         detours = List.copyOf(detours);
+        stalls = List.copyOf(stalls);
     }
 }

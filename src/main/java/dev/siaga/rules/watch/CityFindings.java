@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param maker whose operator made its Patroni cluster
  * @param ways the ways from there to the other cities
  * @param costs what a day costs there
+ * @param walFrom from which position on its primary keeps WAL; told only while another city is behind
  */
 public record CityFindings(
         Optional<Finding> load,
@@ -22,7 +23,8 @@ public record CityFindings(
         Optional<Boolean> streaming,
         Optional<String> maker,
         Ways ways,
-        Optional<Costs> costs) {
+        Optional<Costs> costs,
+        Optional<Long> walFrom) {
     /** Nothing was asked, or nothing answered yet. */
     public static final CityFindings NONE = new CityFindings(
             Optional.empty(),
@@ -32,6 +34,7 @@ public record CityFindings(
             Optional.empty(),
             Optional.empty(),
             Ways.UNKNOWN,
+            Optional.empty(),
             Optional.empty());
 
     /** What makes the estate weaker while its writes are safe. */
@@ -52,6 +55,6 @@ public record CityFindings(
 
     /** The same with what is seen of the streams, and of the ways that they take. */
     public CityFindings streams(Optional<Boolean> now, Ways seen) {
-        return new CityFindings(load, latency, backup, reporting, now, maker, seen, costs);
+        return new CityFindings(load, latency, backup, reporting, now, maker, seen, costs, walFrom);
     }
 }

@@ -3,15 +3,7 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.City;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +17,7 @@ class SlotsIT extends FaultScenario {
     @Fault("slots")
     void standby_cities_hold_back_no_log_and_no_city_is_cloned_anew_when_the_primary_moves() {
         awaitSlotsAt(old());
-        var data = data();
+        var data = DataFolders.of(running());
 
         lab().cutOff(old().name());
         var next = takenOver("slots-failover");
@@ -46,7 +38,7 @@ class SlotsIT extends FaultScenario {
         running().settle();
         awaitSlotsAt(old());
 
-        assertEquals(data, data(), "a database was made anew");
+        assertEquals(Set.of(), data.clonedSince(), "databases that were made anew");
         System.out.printf(
                 "RESULT name=slots cloned_anew=0 held_in_standby_cities=0 dual_writer_ms=%d%n",
                 running().judges().probe().dualWriterMillis());
@@ -91,22 +83,5 @@ class SlotsIT extends FaultScenario {
             }
             return true;
         });
-    }
-
-    /** When each member's data folder was made: a clone makes a new one, a rewind doesn't. */
-    private Map<Path, FileTime> data() {
-        return City.ALL.stream()
-                .map(running().estate()::members)
-                .flatMap(List::stream)
-                .map(member -> Divergence.dataFolder(running(), member))
-                .collect(Collectors.toMap(folder -> folder, SlotsIT::made));
-    }
-
-    private static FileTime made(Path folder) {
-        try {
-            return Files.readAttributes(folder, BasicFileAttributes.class).creationTime();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

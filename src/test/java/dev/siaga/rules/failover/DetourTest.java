@@ -76,7 +76,8 @@ class DetourTest {
                 Duration.ZERO,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(detour));
+                List.of(detour),
+                List.of());
         return FailoverDecider.decide(
                 new Altered(given.snapshot()).with(streams).snapshot());
     }

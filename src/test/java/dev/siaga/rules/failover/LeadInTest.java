@@ -128,6 +128,7 @@ class LeadInTest {
                 Duration.ZERO,
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
 
         assertInstanceOf(Hold.class, decision(told, counted(0, Duration.ZERO)));
@@ -278,6 +279,7 @@ class LeadInTest {
                 named,
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 }

@@ -131,6 +131,7 @@ class NamesakesTest {
                 Duration.ZERO,
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 }

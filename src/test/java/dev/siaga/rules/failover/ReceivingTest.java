@@ -49,6 +49,7 @@ class ReceivingTest {
                 Duration.ZERO,
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 
@@ -148,6 +149,7 @@ class ReceivingTest {
                 Duration.ZERO,
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
 
         assertEquals(Reason.SERVING, decision(serving(PROVED, ours(BOTH)), few).reason());
@@ -168,6 +170,7 @@ class ReceivingTest {
                 Duration.ZERO,
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
 
         assertEquals(

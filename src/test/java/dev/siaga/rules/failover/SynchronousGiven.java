@@ -87,6 +87,7 @@ final class SynchronousGiven {
                 Duration.ZERO,
                 Optional.of(Duration.ZERO),
                 deaf,
+                List.of(),
                 List.of());
     }
 
@@ -111,7 +112,8 @@ final class SynchronousGiven {
                                 ? Optional.of(q.lastRenewalSeen())
                                 : Optional.empty()),
                 streams.deaf(),
-                streams.detours());
+                streams.detours(),
+                List.of());
     }
 
     static Snapshot snapshot(Given given, Streams streams, Estate.Commits commits) {

@@ -1,0 +1,42 @@
+package dev.siaga.lab.estate;
+
+import dev.siaga.lab.City;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** When each member's data folder was made: a clone makes a new one, a rewind doesn't. */
+record DataFolders(RunningEstate running, Map<String, FileTime> made) {
+    static DataFolders of(RunningEstate running) {
+        return new DataFolders(
+                running,
+                City.ALL.stream()
+                        .map(running.estate()::members)
+                        .flatMap(List::stream)
+                        .collect(Collectors.toMap(
+                                DatabaseMember::pod, member -> made(Divergence.dataFolder(running, member)))));
+    }
+
+    /** The Pods whose folder is another one by now. */
+    Set<String> clonedSince() {
+        Map<String, FileTime> now = of(running).made();
+        return made.keySet().stream()
+                .filter(pod -> !made.get(pod).equals(now.get(pod)))
+                .collect(Collectors.toSet());
+    }
+
+    private static FileTime made(Path folder) {
+        try {
+            return Files.readAttributes(folder, BasicFileAttributes.class).creationTime();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
