@@ -139,7 +139,7 @@ record Cluster(String context, KubernetesClient client, String namespace) implem
                         "the context %s: You must be logged in to the server (Unauthorized): log in again, as your kubeconfig does it"
                                 .formatted(context));
             case HttpURLConnection.HTTP_FORBIDDEN ->
-                new Problem("the context %s may not do that: %s".formatted(context, told(e)));
+                new Problem.Forbidden("the context %s may not do that: %s".formatted(context, told(e)));
             case UNPROCESSABLE -> new Problem(refusal(e));
             default ->
                 new Problem("the context %s: %s"

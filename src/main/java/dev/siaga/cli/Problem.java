@@ -8,6 +8,15 @@ class Problem extends RuntimeException {
         super(message);
     }
 
+    /** The user has no right to it. */
+    static final class Forbidden extends Problem {
+        private static final long serialVersionUID = 1L;
+
+        Forbidden(String message) {
+            super(message);
+        }
+    }
+
     /** Somebody else wrote what was about to be written. */
     static final class Conflict extends Problem {
         private static final long serialVersionUID = 1L;

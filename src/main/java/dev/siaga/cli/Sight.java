@@ -89,8 +89,11 @@ record Sight(
     static Optional<String> outdated(Cluster cluster, FailoverPolicy policy, Instant now) {
         try {
             return outdated(policy, cluster.all(CityCluster.class), now);
-        } catch (Problem _) {
+        } catch (Problem.Forbidden _) {
             return Optional.empty();
+        } catch (Problem e) {
+            return Optional.of(
+                    "it isn't known whether an operator runs, so all this may be outdated: " + e.getMessage());
         }
     }
 

@@ -4,15 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+@EnableKubernetesMockClient(https = false)
 class SightTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
+
+    private static KubernetesMockServer server;
+    private static KubernetesClient client;
 
     @Test
     void what_an_operator_left_behind_is_said_to_be_old() {
@@ -28,6 +38,24 @@ class SightTest {
     void one_city_that_was_seen_lately_shows_that_an_operator_runs() {
         assertEquals(
                 Optional.empty(), sight(city("jakarta", 3), city("bandung", 40)).outdated(NOON));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"403, false", "400, true"})
+    void only_a_user_without_the_right_to_the_cities_gets_no_warning_when_they_cannot_be_read(
+            int code, boolean warned) {
+        server.expect()
+                .get()
+                .withPath("/apis/siaga.dev/v1alpha1/namespaces/shop/cityclusters")
+                .andReturn(
+                        code,
+                        new StatusBuilder().withCode(code).withMessage("no").build())
+                .once();
+
+        assertEquals(
+                warned,
+                Sight.outdated(new Cluster("jakarta", client, "shop"), sight().policy(), NOON)
+                        .isPresent());
     }
 
     private static Sight sight(CityCluster... cities) {
