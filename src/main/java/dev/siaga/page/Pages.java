@@ -75,6 +75,8 @@ final class Pages {
     /** What became of a declaration. */
     enum Outcome {
         ASKED,
+        /** The same, but the API server didn't say of each namespace whether the visitor may. */
+        ASKED_IN_PART,
         DONE,
         OFTEN,
         DENIED,

@@ -53,7 +53,9 @@ class PanicResource {
         return switch (access.enterByToken(visit, now)) {
             case Entry.Granted visitor -> {
                 Allowed allowed = access.declares(visitor, updates.board().namespaces(), now);
-                Outcome outcome = allowed.namespaces().isEmpty() && !allowed.certain() ? Outcome.UNSURE : Outcome.ASKED;
+                Outcome outcome = allowed.certain()
+                        ? Outcome.ASKED
+                        : allowed.namespaces().isEmpty() ? Outcome.UNSURE : Outcome.ASKED_IN_PART;
                 yield page(
                         visit,
                         visitor,
@@ -126,7 +128,7 @@ class PanicResource {
         String nonce = UUID.randomUUID().toString().replace("-", "").substring(0, NONCE_LENGTH);
         return answers.page(
                 switch (outcome) {
-                    case ASKED -> Response.Status.OK;
+                    case ASKED, ASKED_IN_PART -> Response.Status.OK;
                     case DONE -> Response.Status.CREATED;
                     case OFTEN -> Response.Status.TOO_MANY_REQUESTS;
                     case DENIED -> Response.Status.FORBIDDEN;

@@ -49,6 +49,9 @@ interface PanicWords {
     String unsure();
 
     @Message
+    String inPart();
+
+    @Message
     String failed();
 
     @Message

@@ -1,6 +1,8 @@
 package dev.siaga.page;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.ClientsOnly;
 import dev.siaga.page.Pages.Asked;
@@ -61,6 +63,19 @@ class NativePagesTest {
     void the_button(Outcome outcome) {
         rendered(Pages.panic(GUEST, List.of("orders", "billing"), "orders", "once", outcome, "inc-1"));
         rendered(Pages.panic(GUEST, List.of(), "", "once", outcome, "inc-1"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Outcome.class,
+            names = {"ASKED", "ASKED_IN_PART"})
+    void the_form_says_when_namespaces_may_be_missing(Outcome outcome) {
+        String html = Pages.panic(GUEST, List.of("orders"), "", "once", outcome, "")
+                .setLocale(Locale.ENGLISH)
+                .render();
+
+        assertTrue(html.contains("<option value=\"orders\""), html);
+        assertEquals(outcome == Outcome.ASKED_IN_PART, html.contains("Some may be missing"), html);
     }
 
     private static void rendered(TemplateInstance page) {
