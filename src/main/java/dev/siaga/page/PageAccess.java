@@ -78,14 +78,14 @@ class PageAccess {
     /** In which of these namespaces the visitor sees the estates. */
     Allowed sees(Entry.Granted visitor, List<String> namespaces, Instant now) {
         return visitor.user()
-                .map(user -> among(namespaces, where -> reviews.may(user, "get", "failoverpolicies", where, now)))
+                .map(user -> among(namespaces, reviews.may(user, "get", "failoverpolicies", now)))
                 .orElseGet(() -> new Allowed(settings.anonymous() ? namespaces : List.of(), true));
     }
 
     /** In which of them the visitor declares incidents. */
     Allowed declares(Entry.Granted visitor, List<String> namespaces, Instant now) {
         return visitor.user()
-                .map(user -> among(namespaces, where -> reviews.may(user, "create", "incidents", where, now)))
+                .map(user -> among(namespaces, reviews.may(user, "create", "incidents", now)))
                 .orElseGet(() -> new Allowed(List.of(), true));
     }
 

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -26,17 +27,20 @@ class Reviews {
     static final String AUDIENCE = "siaga-page";
     private static final Logger LOG = Logger.getLogger(Reviews.class);
     private static final int LONGEST_TOKEN = 8192;
+    private static final int MOST_TOKENS = 2_000;
+    /** A user may need one for each namespace. */
+    private static final int MOST_RIGHTS = 10_000;
     /** Longer than a question waits. So a view waits once for a silent API server, not once for each namespace. */
     private static final Duration LEFT_ALONE = Duration.ofSeconds(10);
     /** Differs between two tokens of a user who has the same rights with both. */
     private static final String TOKEN_ID = "authentication.kubernetes.io/credential-id";
 
     private final AtOnce api;
-    private final Verdicts<Optional<UserInfo>> users = new Verdicts<>();
+    private final Verdicts<Optional<UserInfo>> users = new Verdicts<>(MOST_TOKENS);
     /** Apart, so that tokens that nobody knows push out none that is known. */
-    private final Verdicts<Optional<UserInfo>> strangers = new Verdicts<>();
+    private final Verdicts<Optional<UserInfo>> strangers = new Verdicts<>(MOST_TOKENS);
 
-    private final Verdicts<Boolean> rights = new Verdicts<>();
+    private final Verdicts<Boolean> rights = new Verdicts<>(MOST_RIGHTS);
     private final QuestionShares shares = new QuestionShares();
     private volatile Instant silentUntil = Instant.MIN;
 
@@ -59,8 +63,7 @@ class Reviews {
             return new Review.Invalid();
         }
         String print = Token.fingerprint(token);
-        Supplier<Optional<Optional<UserInfo>>> asked =
-                () -> shares.token(from, now) ? Optional.of(review(token)) : Optional.empty();
+        Supplier<Optional<Optional<UserInfo>>> asked = () -> within(shares.token(from, now), () -> review(token));
         Optional<Optional<UserInfo>> whose;
         if (users.knows(print)) {
             whose = users.of(print, now, () -> unlessSilent(now, asked));
@@ -73,13 +76,18 @@ class Reviews {
                 .orElseGet(Review.Unanswered::new);
     }
 
-    /** Whether the user may, in one namespace or, where that is empty, in all. Empty while nobody can tell. */
-    Optional<Boolean> may(UserInfo user, String verb, String resource, String namespace, Instant now) {
-        Supplier<Optional<Boolean>> asked = () -> shares.user(user.getUsername(), now)
-                ? Optional.of(access(user, verb, resource, namespace))
-                : Optional.empty();
-        String question = Token.fingerprint(String.join("\n", identity(user), verb, resource, namespace));
-        return rights.of(question, now, () -> unlessSilent(now, asked));
+    /** Tells whether the user may, in one namespace or, where that is empty, in all. Empty while nobody can tell. */
+    Function<String, Optional<Boolean>> may(UserInfo user, String verb, String resource, Instant now) {
+        String right = Token.fingerprint(String.join("\n", identity(user), verb, resource));
+        return namespace -> {
+            Supplier<Optional<Boolean>> asked =
+                    () -> within(shares.user(user.getUsername(), now), () -> access(user, verb, resource, namespace));
+            return rights.of(right + " " + namespace, now, () -> unlessSilent(now, asked));
+        };
+    }
+
+    private static <V> Optional<V> within(boolean share, Supplier<V> question) {
+        return share ? Optional.of(question.get()) : Optional.empty();
     }
 
     /** All that an authorizer judges by. A token's scopes, as OpenShift has them, are among the extras. */

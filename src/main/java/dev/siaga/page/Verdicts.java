@@ -14,16 +14,19 @@ import java.util.function.Supplier;
 final class Verdicts<V> {
     static final Duration FRESH = Duration.ofMinutes(1);
     static final Duration TIDED_OVER = Duration.ofMinutes(10);
-    private static final int MOST = 10_000;
 
     private record Said<V>(V verdict, Instant at) {}
 
-    private final Map<String, Said<V>> said = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Said<V>> eldest) {
-            return size() > MOST;
-        }
-    };
+    private final Map<String, Said<V>> said;
+
+    Verdicts(int most) {
+        said = new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, Said<V>> eldest) {
+                return size() > most;
+            }
+        };
+    }
 
     /** Empty when nobody can tell now, and nobody told lately. */
     Optional<V> of(String question, Instant now, Supplier<Optional<V>> ask) {

@@ -2,6 +2,7 @@
 (() => {
   'use strict';
   const QUIET = 25000; // two heartbeats that didn't come
+  const OLD = 8000; // a change comes every five seconds
   const AGAIN = 5000; // between two tries to open the stream
   const link = document.getElementById('link');
   const news = document.getElementById('news');
@@ -107,7 +108,13 @@
     if (stream) stream.close();
     stream = new EventSource('/events');
     opened = heard = Date.now();
-    for (const event of ['beat', 'change']) stream.addEventListener(event, () => { heard = Date.now(); refresh(); });
+    let missed = true; // what changed while no stream was open
+    stream.addEventListener('error', () => { missed = true; });
+    for (const event of ['beat', 'change']) stream.addEventListener(event, () => {
+      heard = Date.now();
+      if (event === 'change' || missed || heard - shown > OLD) refresh();
+      missed = false;
+    });
   }
 
   // A browser never opens a stream again that was refused, as by an ingress while the operator starts. Nor does it notice a dead line.

@@ -81,7 +81,8 @@ class RightsIT {
             var asked = new Reviews(client);
             var user = assertInstanceOf(Review.Valid.class, asked.whose(token, OFFICE, NOON));
             return incidents().isEmpty()
-                    && asked.may(user.user(), "get", "failoverpolicies", OWN, NOON)
+                    && asked.may(user.user(), "get", "failoverpolicies", NOON)
+                            .apply(OWN)
                             .orElse(false);
         });
     }

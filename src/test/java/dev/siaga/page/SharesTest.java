@@ -57,7 +57,9 @@ class SharesTest {
 
         assertInstanceOf(Review.Unanswered.class, reviews.whose("junk", STRANGER, NOON));
         var dewi = assertInstanceOf(Review.Valid.class, reviews.whose("dewis", DEWI, NOON));
-        assertEquals(Optional.of(true), reviews.may(dewi.user(), "create", "incidents", "orders", NOON));
+        assertEquals(
+                Optional.of(true),
+                reviews.may(dewi.user(), "create", "incidents", NOON).apply("orders"));
     }
 
     @Test
@@ -74,7 +76,9 @@ class SharesTest {
 
     private void may(Map<String, List<String>> extra) {
         var user = new UserInfoBuilder().withUsername("dewi").withExtra(extra).build();
-        assertEquals(Optional.of(true), reviews.may(user, "create", "incidents", "orders", NOON));
+        assertEquals(
+                Optional.of(true),
+                reviews.may(user, "create", "incidents", NOON).apply("orders"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class VerdictsTest {
     private static final Instant NOW = Instant.parse("2026-11-20T12:00:00Z");
 
-    private final Verdicts<Boolean> verdicts = new Verdicts<>();
+    private final Verdicts<Boolean> verdicts = new Verdicts<>(2);
 
     @Test
     void an_answer_holds_for_a_minute() {
@@ -29,6 +30,16 @@ class VerdictsTest {
 
         assertEquals(Optional.of(true), verdicts.of("dewi", NOW.plusSeconds(599), Optional::empty));
         assertEquals(Optional.empty(), verdicts.of("dewi", NOW.plusSeconds(600), Optional::empty));
+    }
+
+    @Test
+    void the_one_that_was_not_needed_for_longest_makes_room() {
+        for (String question : List.of("first", "second", "first", "third")) {
+            verdicts.of(question, NOW, () -> Optional.of(true));
+        }
+
+        assertTrue(verdicts.knows("first") && verdicts.knows("third"));
+        assertFalse(verdicts.knows("second"));
     }
 
     @Test
