@@ -106,6 +106,7 @@ final class Breakage {
                 estate.replicationStalls = true;
                 yield Optional.of(() -> estate.replicationStalls = false);
             }
+            case WAL_REMOVED -> Optional.of(city.leftBehind.strike(estate, city));
             case REPLICATION_CUT -> {
                 boolean[] starved = estate.starved;
                 boolean all = world.chance(0.7);

@@ -52,7 +52,8 @@ enum Fault {
     ETCD_FULL,
     LOG_SPOILT,
     BALANCER_LATE,
-    OPERATOR_HELD_UP;
+    OPERATOR_HELD_UP,
+    WAL_REMOVED;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = upTo(UNDUE_PROMOTION);

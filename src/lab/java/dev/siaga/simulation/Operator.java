@@ -192,7 +192,7 @@ final class Operator {
 
     private Optional<Step> step() {
         QuorumReading basis = runtime().reading();
-        Snapshot seen = mutant.sees(runtime().snapshot(process.now()));
+        Snapshot seen = mutant.sees(city.leftBehind.shownIn(runtime().snapshot(process.now()), estate.world.now()));
         FailoverDecision decision = mutant.decides(seen, FailoverDecider.decide(seen));
         if (runtime().looks().awaitsCloseLook(decision.settled())) {
             return Optional.empty();

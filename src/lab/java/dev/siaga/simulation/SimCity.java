@@ -12,6 +12,7 @@ final class SimCity {
 
     final SimEstate estate;
     final int index;
+    final LeftBehind leftBehind = new LeftBehind();
     final String name;
     final City city;
     final String beaconKey;
