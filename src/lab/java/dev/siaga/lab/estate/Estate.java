@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class Estate extends Databases {
     public static final String NAMESPACE = "orders";
     public static final String SCOPE = "orders-db";
+    private static final long SEGMENT = 16L << 20;
     static final String USER = "app";
     static final String PASSWORD = "app";
     private static final Template REPORTING = Template.read("src/test/resources/lab/reporting/city.yaml");
@@ -71,11 +72,16 @@ public final class Estate extends Databases {
 
     @Override
     public boolean isStreaming(City primary) {
-        return lab().powered().stream().allMatch(city -> isWhole(city, city.equals(primary)));
+        long written = position(primary);
+        return lab().powered().stream().allMatch(city -> isWhole(city, city.equals(primary), written));
     }
 
-    private boolean isWhole(City city, boolean primary) {
+    /** A member whose WAL is removed says for a moment at each try that it streams. Its position gives it away. */
+    private boolean isWhole(City city, boolean primary, long written) {
         var all = members(city).stream().map(DatabaseMember::status).toList();
+        if (all.stream().anyMatch(status -> written - status.position() > SEGMENT)) {
+            return false;
+        }
         var leaders = all.stream()
                 .filter(status -> primary ? status.isPrimary() : status.isStandbyLeader() && status.isStreaming())
                 .count();

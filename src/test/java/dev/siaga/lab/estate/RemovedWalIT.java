@@ -89,8 +89,8 @@ class RemovedWalIT extends FaultScenario {
 
         lab().healAll();
 
-        running().awaitSameRows(TO_CLONE);
-        running().awaitWhole(next, PATIENCE);
+        running().awaitWhole(next, TO_CLONE);
+        running().awaitSameRows(PATIENCE);
         tell("wal-removed-old-primary");
         assertEquals(pods(List.of(old())), data.clonedSince());
         assertTrue(announces(old(), "WalRemoved"), "it told why");
@@ -120,10 +120,9 @@ class RemovedWalIT extends FaultScenario {
     }
 
     private void judge(String scenario, DataFolders before, Set<String> cloned) throws SQLException {
-        // Each vain try of a member looks like a stream for a moment. New rows prove more.
-        running().awaitWrites(City.ALL, TO_CLONE);
-        running().awaitSameRows(TO_CLONE);
-        running().awaitWhole(old(), PATIENCE);
+        running().awaitWhole(old(), TO_CLONE);
+        running().awaitWrites(City.ALL, PATIENCE);
+        running().awaitSameRows(PATIENCE);
         running().until("the level Normal", PATIENCE, () -> !weak(old(), ""));
 
         tell(scenario);
