@@ -45,7 +45,7 @@ class StallWatcher implements Watcher {
             return; // what was seen last tells why
         }
         StallSight sight = estate.streams().stalls();
-        Optional<Lsn> rewound = sight.rewound(s.evidence(), keptByPrimary(estate, s));
+        Optional<Lsn> rewound = sight.rewound(keptByPrimary(estate, s));
         s.evidence().leading().ifPresentOrElse(leader -> look(estate, s, leader), () -> leaderless(estate, s, rewound));
         estate.affairs()
                 .stalled(sight.stalls().stream()

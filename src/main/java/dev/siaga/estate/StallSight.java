@@ -5,6 +5,7 @@ import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.failover.Divergence;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Stall;
 import java.time.Duration;
 import java.util.HashMap;
@@ -63,17 +64,22 @@ public final class StallSight {
         rewind = Optional.of(own).filter(_ -> withoutArchive && own.atMost() > 0);
     }
 
+    /** The rewind is over when a member has got through it, or is cloned: the start of a clone may take long too. */
+    synchronized void looked(Evidence seen) {
+        rewind = rewind.filter(own -> seen.members().stream().noneMatch(member -> switch (member) {
+            case Member.Running running -> running.position().aheadOf(own.end()) > Retention.SEGMENT;
+            case Member.Stopped stopped -> stopped.cloning();
+            default -> false;
+        }));
+    }
+
     /**
-     * From where on the city needs WAL to get through that rewind. Empty once it has, and once the primary was seen to
-     * keep that WAL: the rewind copies it, so a start that takes long is a long recovery.
+     * From where on the city needs WAL to get through that rewind. Empty for good once the primary was seen to keep
+     * that WAL: the rewind copies it, so a start that takes long is a long recovery.
      */
-    public synchronized Optional<Lsn> rewound(Evidence seen, Optional<Lsn> keptByPrimary) {
-        rewind = rewind.filter(own -> seen.furthest()
-                        .filter(member -> member.position().aheadOf(own.end()) > Retention.SEGMENT)
-                        .isEmpty())
-                .filter(own -> keptByPrimary
-                        .filter(from -> from.aheadOf(own.left()) == 0)
-                        .isEmpty());
+    public synchronized Optional<Lsn> rewound(Optional<Lsn> keptByPrimary) {
+        rewind = rewind.filter(own ->
+                keptByPrimary.filter(from -> from.aheadOf(own.left()) == 0).isEmpty());
         return rewind.map(Divergence::left);
     }
 

@@ -65,6 +65,7 @@ public final class StreamSight {
         Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
         long now = clock.nanoTime();
         detours.seen(looked);
+        stalls.looked(looked);
         count(primary);
         settle(looked, primary, stops, now);
         Set<String> own = looked.members().stream().map(Member::name).collect(Collectors.toSet());

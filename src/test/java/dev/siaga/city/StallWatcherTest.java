@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The primary is in its 100th segment, and keeps WAL from the 90th on. The policy's {@code rto} is three minutes. */
 class StallWatcherTest extends ObservedCity {
@@ -192,11 +193,13 @@ class StallWatcherTest extends ObservedCity {
         assertEquals(stalls, look(2).size());
     }
 
-    @Test
-    void once_the_city_has_got_through_its_rewind_a_long_start_is_no_stall() {
+    @ParameterizedTest
+    @ValueSource(strings = {"running", "creating replica"})
+    void once_the_city_has_got_through_its_rewind_or_is_cloned_a_long_start_is_no_stall(String state) {
         turns(11, 1);
         patroni.stuck.clear();
         patroni.position = segment(100).bytes();
+        patroni.state = state;
         look(1);
 
         patroni.state = "starting";

@@ -103,13 +103,14 @@ public sealed interface Member {
     record Stopped(String name, String state, Optional<Role> role, boolean writes) implements Member {
         private static final String STOPPED = "stopped";
         private static final String START_FAILED = "start failed";
+        private static final String CLONING = "creating replica";
 
         public Stopped(String name, String state, Optional<Role> role) {
             this(name, state, role, false);
         }
 
-        private static final Set<String> WITHOUT_A_DATABASE = Set.of(
-                "stopped", "crashed", START_FAILED, "creating replica", "initializing new cluster", "initdb failed");
+        private static final Set<String> WITHOUT_A_DATABASE =
+                Set.of("stopped", "crashed", START_FAILED, CLONING, "initializing new cluster", "initdb failed");
 
         private static final Set<String> STARTING_SOON =
                 Set.of("starting", "stopped", "stopping", "restarting", "crashed");
@@ -130,6 +131,10 @@ public sealed interface Member {
 
         boolean down() {
             return stopping() || state.equals(STOPPED);
+        }
+
+        public boolean cloning() {
+            return state.equals(CLONING);
         }
 
         public boolean stopping() {
