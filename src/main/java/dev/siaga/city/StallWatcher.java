@@ -45,8 +45,11 @@ class StallWatcher implements Watcher {
             return; // what was seen last tells why
         }
         StallSight sight = estate.streams().stalls();
-        Optional<Lsn> rewound = sight.rewound(keptByPrimary(estate, s));
-        s.evidence().leading().ifPresentOrElse(leader -> look(estate, s, leader), () -> leaderless(estate, s, rewound));
+        Optional<Lsn> byPrimary = keptByPrimary(estate, s);
+        Optional<Lsn> rewound = sight.rewound(byPrimary).filter(_ -> byPrimary.isPresent());
+        s.evidence()
+                .leading()
+                .ifPresentOrElse(leader -> look(estate, s, leader, byPrimary), () -> leaderless(estate, s, rewound));
         estate.affairs()
                 .stalled(sight.stalls().stream()
                         .filter(stall -> stall.worthTelling(s.estate().timing()))
@@ -54,7 +57,7 @@ class StallWatcher implements Watcher {
                         .toList());
     }
 
-    private void look(EstateRuntime estate, Snapshot s, Member.Running leader) {
+    private void look(EstateRuntime estate, Snapshot s, Member.Running leader, Optional<Lsn> byPrimary) {
         Map<String, MemberStatus> said = suspicious(s) ? ask(estate, s.evidence()) : Map.of();
         List<Stall.Place> places = said.entrySet().stream()
                 .flatMap(answer -> place(s, leader, answer.getKey(), answer.getValue()).stream())
@@ -68,7 +71,7 @@ class StallWatcher implements Watcher {
                 || said.values().stream().anyMatch(MemberStatus::replayPaused);
         Set<Stall.Place> unkept = places.stream()
                 .filter(place -> !wanted
-                        && (place.leads() ? keptByPrimary(estate, s) : kept)
+                        && (place.leads() ? byPrimary : kept)
                                 .filter(from -> from.aheadOf(place.position()) > 0)
                                 .isPresent())
                 .collect(Collectors.toSet());
@@ -78,8 +81,7 @@ class StallWatcher implements Watcher {
 
     private static void leaderless(EstateRuntime estate, Snapshot s, Optional<Lsn> rewound) {
         List<Stall.Place> places = rewound
-                .filter(_ ->
-                        s.evidence().onlyStarts() && keptByPrimary(estate, s).isPresent())
+                .filter(_ -> s.evidence().onlyStarts())
                 .map(position -> {
                     String any = s.evidence().members().getFirst().name();
                     return new Stall.Place(any, position, any, s.permit().epoch(), Stall.Kind.REWOUND);

@@ -47,7 +47,7 @@ public final class CandidateRanking {
         return inLineage(last, city) ? Optional.empty() : Optional.of(unproven(city, last));
     }
 
-    private static boolean sameSystem(EpochRecord last, Beacon city) {
+    static boolean sameSystem(EpochRecord last, Beacon city) {
         return city.systemIdentifier().filter(last.systemIdentifier()::equals).isPresent();
     }
 

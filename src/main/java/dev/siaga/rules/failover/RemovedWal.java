@@ -29,14 +29,19 @@ final class RemovedWal {
     }
 
     static Optional<FailoverDecision> ofCity(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
-        boolean due = q.epoch()
-                .filter(last -> last.successor().isEmpty() && BrokenMember.mayGo(s, q))
-                .filter(last -> hopeless(s)
-                        .filter(Stall.Place::leads)
-                        // What was rewound in vain is no copy of anything.
-                        .anyMatch(place -> place.kind() == Stall.Kind.REWOUND || othersHaveItAll(s, q, last)))
-                .isPresent();
-        return due ? Optional.of(reclone(h, Rejoin.fromNowOn(s))) : Optional.empty();
+        return hopeless(s)
+                .filter(place -> place.leads() && cityMayGo(s, q, place))
+                .findFirst()
+                .map(_ -> reclone(h, Rejoin.fromNowOn(s)));
+    }
+
+    /** What was rewound in vain is no copy of anything, so it waits for no other city. */
+    private static boolean cityMayGo(Snapshot s, Quorum.Reachable q, Stall.Place place) {
+        return BrokenMember.mayGo(s, q)
+                && q.epoch()
+                        .filter(last -> last.successor().isEmpty())
+                        .filter(last -> place.kind() == Stall.Kind.REWOUND || othersHaveItAll(s, q, last))
+                        .isPresent();
     }
 
     /** The same, once it has begun. The permit doesn't say why a city is made anew. */
@@ -75,7 +80,7 @@ final class RemovedWal {
                                 .flatMap(city -> Stream.ofNullable(q.beacons().get(city)))
                                 .filter(b -> b.role() == Beacon.Role.STANDBY && b.canBePromoted())
                                 .filter(b -> b.permitEpoch() == last.epoch())
-                                .filter(b -> b.systemIdentifier().equals(Optional.of(last.systemIdentifier())))
+                                .filter(b -> CandidateRanking.sameSystem(last, b))
                                 .filter(b -> LEAST_FIRST.compare(b, own) > 0)
                                 .count()
                         >= Receipts.needed(s.estate().cities().size());
