@@ -4,9 +4,11 @@ import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.Stall;
 import dev.siaga.rules.failover.Starts;
 import dev.siaga.rules.failover.Streams;
 import dev.siaga.rules.words.City;
+import java.util.List;
 import java.util.Map;
 
 /** A snapshot in which some parts are replaced, and all others stay. */
@@ -77,6 +79,19 @@ public final class Altered {
     public Altered with(Streams other) {
         streams = other;
         return this;
+    }
+
+    public Altered stalled(List<Stall> stalls) {
+        return with(new Streams(
+                streams.counted(),
+                streams.fewerThanNeeded(),
+                streams.lately(),
+                streams.settled(),
+                streams.named(),
+                streams.holderLost(),
+                streams.deaf(),
+                streams.detours(),
+                stalls));
     }
 
     public Altered with(Starts other) {

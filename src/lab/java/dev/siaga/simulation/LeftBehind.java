@@ -3,7 +3,6 @@ package dev.siaga.simulation;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Stall;
-import dev.siaga.rules.failover.Streams;
 import java.time.Duration;
 import java.util.List;
 
@@ -44,18 +43,6 @@ final class LeftBehind {
                 .map(place -> new Stall(place, LONG_ENOUGH, LONG_ENOUGH, 0))
                 .stream()
                 .toList();
-        Streams known = s.streams();
-        return new Altered(s)
-                .with(new Streams(
-                        known.counted(),
-                        known.fewerThanNeeded(),
-                        known.lately(),
-                        known.settled(),
-                        known.named(),
-                        known.holderLost(),
-                        known.deaf(),
-                        known.detours(),
-                        stalls))
-                .snapshot();
+        return new Altered(s).stalled(stalls).snapshot();
     }
 }

@@ -11,9 +11,7 @@ import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Altered;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,17 +185,7 @@ class RemovedWalTest {
     }
 
     private static FailoverDecision decision(Given given, Stall stall) {
-        var streams = new Streams(
-                Map.of(),
-                Duration.ZERO,
-                Set.of(),
-                Optional.empty(),
-                Duration.ZERO,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(stall));
         return FailoverDecider.decide(
-                new Altered(given.snapshot()).with(streams).snapshot());
+                new Altered(given.snapshot()).stalled(List.of(stall)).snapshot());
     }
 }
