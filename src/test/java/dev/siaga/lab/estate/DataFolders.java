@@ -9,8 +9,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** When each member's data folder was made: a clone makes a new one, a rewind doesn't. */
 record DataFolders(RunningEstate running, Map<String, FileTime> made) {
@@ -24,11 +26,11 @@ record DataFolders(RunningEstate running, Map<String, FileTime> made) {
                                 DatabaseMember::pod, member -> made(Divergence.dataFolder(running, member)))));
     }
 
-    /** The Pods whose folder is another one by now. */
+    /** The Pods whose folder is another one by now, and those that have come or gone. */
     Set<String> clonedSince() {
         Map<String, FileTime> now = of(running).made();
-        return made.keySet().stream()
-                .filter(pod -> !made.get(pod).equals(now.get(pod)))
+        return Stream.concat(made.keySet().stream(), now.keySet().stream())
+                .filter(pod -> !Objects.equals(made.get(pod), now.get(pod)))
                 .collect(Collectors.toSet());
     }
 
