@@ -77,7 +77,7 @@ final class EstateCauses {
         return "fence/%s/%s".formatted(seen.self(), estate.policy());
     }
 
-    /** Data that are made anew after a fork are told by the failover's own incident. */
+    /** A city that is made anew has an incident already: that of the failover, or of its lag. */
     static Optional<Cause> fence(EstateKey estate, Snapshot seen) {
         return seen.unsound()
                 .filter(_ -> !(seen.permit() instanceof Permit.Recloning))
