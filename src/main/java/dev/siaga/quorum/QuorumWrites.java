@@ -10,6 +10,7 @@ import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Receipts;
 import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -60,7 +61,7 @@ public final class QuorumWrites {
                 move,
                 estate.clock().now(),
                 false,
-                lineage(last, epoch).won(win),
+                lineage(last, epoch, estate.self(), system).won(win),
                 Duration.ZERO,
                 last.filter(l -> l.leadsTo(epoch))
                         .map(l -> shortReigns(l, win.handed(), estate))
@@ -89,11 +90,17 @@ public final class QuorumWrites {
                 .orElse(Receipts.NONE);
     }
 
-    /** An estate that is adopted begins anew. Epochs that the quorum doesn't know of were forgotten: so is whose log they went on with. */
-    private static Lineage lineage(Optional<EpochRecord> last, long epoch) {
+    /**
+     * An estate that is adopted begins anew, unless the same city goes on with the same database: its standbys would take
+     * the timeline that they have for a fork. Epochs that the quorum doesn't know of were forgotten: so is whose log they went on with.
+     */
+    private static Lineage lineage(Optional<EpochRecord> last, long epoch, City winner, String system) {
         if (last.map(EpochRecord::epoch).orElse(0L) < epoch - 1) {
             return Lineage.forgotten(epoch - 1);
         }
-        return last.filter(l -> l.leadsTo(epoch)).map(EpochRecord::lineage).orElse(Lineage.UNKNOWN);
+        return last.filter(l -> l.leadsTo(epoch)
+                        || l.city().equals(winner) && l.systemIdentifier().equals(system))
+                .map(EpochRecord::lineage)
+                .orElse(Lineage.UNKNOWN);
     }
 }

@@ -1,0 +1,46 @@
+package dev.siaga.quorum;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.siaga.estate.GivenEstate;
+import dev.siaga.rules.failover.EpochRecord;
+import dev.siaga.rules.failover.Lineage;
+import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.words.City;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QuorumWritesTest {
+    @ParameterizedTest
+    @CsvSource({"jakarta, 7, 2", "bandung, 7, 1", "jakarta, 8, 1"})
+    void an_adoption_remembers_earlier_epochs_only_if_the_same_city_goes_on_with_the_same_database(
+            String last, String system, int remembered) {
+        var city = new City(last);
+        var win = new Lineage.Win(4, Optional.of(city), 1, Lsn.ZERO, false, Optional.empty());
+        var letGo = new EpochRecord(
+                4,
+                city,
+                system,
+                1,
+                Lsn.ZERO,
+                Lsn.ZERO,
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(6),
+                Optional.empty(),
+                Instant.EPOCH,
+                true,
+                Lineage.UNKNOWN.won(win),
+                Duration.ZERO,
+                0,
+                Receipts.NONE);
+        var jakarta = GivenEstate.heard(Map.of("epoch", QuorumDocuments.epoch(letGo)));
+
+        assertEquals(
+                remembered, QuorumWrites.first(jakarta, 5, "7").lineage().wins().size());
+    }
+}
