@@ -138,6 +138,7 @@ class FailoverActs {
                         primacy.receipts(estate, basis, w.epoch(), w.receipts()),
                         "the quorum did not take it: the epoch's record has changed meanwhile");
             }
+            case FailoverDecision.StopReceiving r when r.reason() == Reason.UPSTREAM_DOWN -> streamEnd.silence(estate);
             case FailoverDecision.StopReceiving _ ->
                 streamEnd
                         .certain(estate)

@@ -20,6 +20,7 @@ import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Lineage;
 import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.OtherDatabase;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Timing;
 import jakarta.inject.Singleton;
@@ -185,7 +186,9 @@ public class PrimacyKeeper {
      * its database doesn't.
      */
     private static EpochRecord advanced(EstateRuntime estate, EpochRecord record, Timing timing) {
-        Optional<Member.Running> primary = estate.evidence().running(Member.Role.PRIMARY);
+        Optional<Member.Running> primary = estate.evidence()
+                .running(Member.Role.PRIMARY)
+                .filter(p -> OtherDatabase.counts(record, p.systemIdentifier(), p.position()));
         Lsn position = primary.map(Member.Running::position).orElse(record.position());
         EpochRecord renewed = record.renewed(
                 primary.map(Member.Running::timeline).filter(t -> t > 0).orElse(record.timeline()),

@@ -94,7 +94,8 @@ record StreamEnd(PatroniChanges changes, PatroniNotes notes) {
         return due ? silence(estate) : Optional.empty();
     }
 
-    private Optional<String> silence(EstateRuntime estate) {
+    /** Only tells Patroni: nothing is certain by that. */
+    Optional<String> silence(EstateRuntime estate) {
         Estate.Upstream nowhere = Estate.Upstream.NOWHERE;
         Optional<String> refusal =
                 changes.make(estate, ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));

@@ -7,6 +7,7 @@ import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.NextPrimary;
+import dev.siaga.rules.failover.OtherDatabase;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readers;
 import dev.siaga.rules.failover.Snapshot;
@@ -51,7 +52,7 @@ public class TrafficSlices {
             slices.lead(entrance(estate, Entrances.WRITERS), next);
             return Optional.empty();
         }
-        boolean lost = seen.lastHolderSilent() || seen.holderOutOfReach();
+        boolean lost = seen.lastHolderSilent() || seen.holderOutOfReach() || OtherDatabase.awaitsWriters(seen);
         Optional<City> writing = lost ? Optional.empty() : writing(estate);
         List<Address> writer = writing.map(city -> writer(estate, city)).orElse(List.of());
         boolean led = leadWriters(estate, writer, lost);

@@ -37,6 +37,7 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.lab.estate.NoMoveIT",
             "dev.siaga.lab.estate.NoMajorityIT",
             "dev.siaga.lab.estate.BlackoutIT",
+            "dev.siaga.lab.estate.ReinstallIT",
             "dev.siaga.lab.estate.QuorumFaultIT",
             "dev.siaga.lab.estate.HostNamesIT"
         })

@@ -3,15 +3,22 @@ package dev.siaga.rules.failover;
 import dev.siaga.rules.failover.Quorum.Reachable;
 import java.util.Optional;
 
-/** When the last holder's city doesn't take its own primacy back, where commits waited for other cities. */
+/**
+ * When a city doesn't say what it has, where commits waited for other cities. The last holder's city then doesn't take
+ * its own primacy back.
+ */
 final class Abstention {
     private Abstention() {}
 
     /**
      * Why it leaves the next epoch to the others; empty unless those have every acknowledged write. It does that by
-     * not saying what it has, so they need no rule for it.
+     * not saying what it has, so they need no rule for it. A city with another database never speaks: it has lost the
+     * writes that it had received.
      */
     static Optional<String> why(Snapshot s) {
+        if (OtherDatabase.runsHere(s)) {
+            return Optional.of("this city runs another database than the estate's: another city takes over");
+        }
         return s.quorum() instanceof Reachable q
                 ? s.wonLast()
                         .flatMap(last -> trouble(s, q, last).filter(_ -> othersGoOn(s, q, last)))

@@ -4,6 +4,7 @@ import dev.siaga.rules.failover.FailoverDecision.Contend;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
 import dev.siaga.rules.words.City;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The first epoch of an estate, the first after its policy was deleted and made again, and the first after the quorum's data was lost. Primacy
@@ -43,6 +44,10 @@ final class Adoption {
         }
         boolean mine = s.highestEpoch() == highest
                 && s.lastHolder().filter(s.self()::equals).isPresent();
+        Optional<String> other = mine ? OtherDatabase.notAdopted(q, s.self()) : Optional.empty();
+        if (other.isPresent()) {
+            return new Hold(Reason.QUORUM_WIPED, "the quorum lost data; " + other.get());
+        }
         return mine
                 ? new Contend(
                         highest + 1,
@@ -58,6 +63,21 @@ final class Adoption {
         long recorded = q.epoch().map(EpochRecord::epoch).orElse(0L);
         return knownEpoch(s, q) > recorded
                 || q.epoch().filter(last -> !last.retired()).isPresent();
+    }
+
+    /**
+     * Whether the estate's database has no primary that anybody knows of, since the last holder's policy was deleted.
+     * Its namespace may have gone with it, and no other city takes over from a primary without a fence.
+     */
+    static boolean orphaned(Quorum.Reachable q) {
+        return q.holder().isEmpty()
+                && q.epoch().filter(EpochRecord::retired).isPresent()
+                && q.beacons().values().stream().anyMatch(b -> b.role() == Beacon.Role.STANDBY)
+                && q.beacons().values().stream().allMatch(b -> switch (b.role()) {
+                    case PRIMARY -> OtherDatabase.notAdopted(q, b.city()).isPresent();
+                    case STANDBY -> b.standing().unsteady();
+                    case READ_ONLY, UNKNOWN -> true;
+                });
     }
 
     static List<City> primaries(Snapshot s, Quorum.Reachable q) {
@@ -77,7 +97,10 @@ final class Adoption {
         if (!missing.isEmpty()) {
             return new Hold(
                     Reason.ADOPTION_AWAITS_CITIES,
-                    "the estate is not guarded yet: waiting for the operators of " + missing);
+                    orphaned(q)
+                            ? "the policy was deleted in %s, and no city streams from there: apply it there again, or promote another city by hand if that database is gone"
+                                    .formatted(q.epoch().orElseThrow().city())
+                            : "the estate is not guarded yet: waiting for the operators of " + missing);
         }
         List<City> primaries = primaries(s, q);
         if (primaries.isEmpty()) {
@@ -90,12 +113,17 @@ final class Adoption {
                     Reason.TWO_PRIMARIES,
                     primaries + " each run a primary: make all but one a standby cluster, then Siaga takes over");
         }
-        return primaries.getFirst().equals(s.self())
+        return OtherDatabase.notAdopted(q, primaries.getFirst())
+                .<FailoverDecision>map(why -> new Hold(Reason.OTHER_DATABASE, why))
+                .orElseGet(() -> adopt(s, primaries.getFirst(), epoch));
+    }
+
+    private static FailoverDecision adopt(Snapshot s, City primary, long epoch) {
+        return primary.equals(s.self())
                 ? new Contend(
                         epoch,
                         Reason.ADOPTED,
                         "this city runs the estate's only primary: taking primacy under epoch " + epoch)
-                : new Hold(
-                        Reason.YIELDING, primaries.getFirst() + " runs the estate's primary and takes epoch " + epoch);
+                : new Hold(Reason.YIELDING, primary + " runs the estate's primary and takes epoch " + epoch);
     }
 }

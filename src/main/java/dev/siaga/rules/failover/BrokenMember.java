@@ -37,12 +37,13 @@ final class BrokenMember {
 
     /** Beside this city's leader, another city has the data. */
     private static boolean keptElsewhere(Snapshot s, Quorum.Reachable q) {
-        return q.holds(s.self())
-                ? q.beacons().values().stream()
-                        .anyMatch(b -> b.role() == Beacon.Role.STANDBY
+        return q.beacons().values().stream()
+                .filter(b -> !OtherDatabase.differ(s.evidence().systemIdentifier(), b.systemIdentifier()))
+                .anyMatch(b -> q.holds(s.self())
+                        ? b.role() == Beacon.Role.STANDBY
                                 && b.healthy() > 0
-                                && b.permitEpoch() == s.permit().epoch())
-                : q.holderWrites();
+                                && b.permitEpoch() == s.permit().epoch()
+                        : b.role() == Beacon.Role.PRIMARY && q.holds(b.city()));
     }
 
     /** When this city came to the present epoch. The first one began with no move. */

@@ -22,7 +22,7 @@ public final class FailoverDecider {
     private FailoverDecider() {}
 
     public static FailoverDecision decide(Snapshot s) {
-        return Restraint.hold(s, freely(s));
+        return UpstreamDown.insteadOf(s, Restraint.hold(s, freely(s)));
     }
 
     private static FailoverDecision freely(Snapshot s) {
@@ -119,6 +119,10 @@ public final class FailoverDecider {
 
     private static FailoverDecision serving(Snapshot s, Reachable q, Holder h, Evidence.Observed seen) {
         Optional<EpochRecord> record = q.epoch().filter(e -> e.epoch() == h.epoch());
+        Optional<FailoverDecision> substituted = record.flatMap(r -> OtherDatabase.toStepDown(s, r));
+        if (substituted.isPresent()) {
+            return substituted.get();
+        }
         Optional<EpochRecord.Handover> move = move(q, h);
         if (move.isPresent()) {
             return PlannedMove.underway(s, seen, record.get(), move.get());
@@ -182,11 +186,13 @@ public final class FailoverDecider {
                     Reason.SUPERSEDED,
                     h.city() + " holds epoch " + h.epoch() + ": ending this city's permit");
         }
-        Optional<FailoverDecision> sealing = q.epoch()
+        Optional<FailoverDecision> insteadOfFollowing = q.epoch()
                 .filter(last -> last.epoch() == h.epoch() && Adoption.knownEpoch(s, q) <= last.epoch())
-                .flatMap(last -> Sealing.decide(s, q, last));
-        if (sealing.isPresent()) {
-            return sealing.get();
+                .flatMap(last -> Sealing.decide(s, q, last)
+                        .or(() -> OtherDatabase.keptApart(s, q, h))
+                        .or(() -> UpstreamDown.lasts(s, q, last)));
+        if (insteadOfFollowing.isPresent()) {
+            return insteadOfFollowing.get();
         }
         if (s.evidence().settings().isEmpty()) {
             return new Hold(Reason.LOCAL_CITY_UNOBSERVED, "no Patroni member of this city answers");

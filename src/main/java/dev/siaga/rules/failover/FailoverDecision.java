@@ -125,7 +125,7 @@ public sealed interface FailoverDecision {
     /** Write down who has an epoch's commits, or that its holder is suspected. */
     record WriteReceipts(long epoch, Receipts receipts, Reason reason, String message) implements FailoverDecision {}
 
-    /** Have this standby city's Patroni follow nobody, and be sure of it. */
+    /** Have this standby city's Patroni follow nobody; where a failover counts on that, be sure of it. */
     record StopReceiving(long epoch, Reason reason, String message) implements FailoverDecision {}
 
     /** Say at the quorum, at once, that this city receives nothing, and what it has; or take that back, where it abstains. */

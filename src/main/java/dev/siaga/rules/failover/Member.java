@@ -104,13 +104,14 @@ public sealed interface Member {
         private static final String STOPPED = "stopped";
         private static final String START_FAILED = "start failed";
         private static final String CLONING = "creating replica";
+        private static final String INITIALIZING = "initializing new cluster";
 
         public Stopped(String name, String state, Optional<Role> role) {
             this(name, state, role, false);
         }
 
         private static final Set<String> WITHOUT_A_DATABASE =
-                Set.of("stopped", "crashed", START_FAILED, CLONING, "initializing new cluster", "initdb failed");
+                Set.of("stopped", "crashed", START_FAILED, CLONING, "initdb failed");
 
         private static final Set<String> STARTING_SOON =
                 Set.of("starting", "stopped", "stopping", "restarting", "crashed");
@@ -135,6 +136,11 @@ public sealed interface Member {
 
         public boolean cloning() {
             return state.equals(CLONING);
+        }
+
+        /** Patroni is making an empty database. */
+        boolean initializing() {
+            return state.equals(INITIALIZING);
         }
 
         public boolean stopping() {

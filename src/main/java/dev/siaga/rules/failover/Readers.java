@@ -24,7 +24,7 @@ public final class Readers {
         return s.evidence().members().stream()
                 .filter(Member.Running.class::isInstance)
                 .map(Member.Running.class::cast)
-                .filter(Member.Running::canLead)
+                .filter(member -> member.canLead() && !OtherDatabase.substitutes(s, member))
                 .toList();
     }
 
@@ -33,6 +33,7 @@ public final class Readers {
         return s.quorum() instanceof Quorum.Reachable q
                 && Optional.ofNullable(q.beacons().get(city))
                         .filter(b -> b.role() == Beacon.Role.STANDBY && b.healthy() > 0)
+                        .filter(b -> !OtherDatabase.differsFromHolder(q, b.systemIdentifier()))
                         .filter(b -> fresh(s, b.position()))
                         .isPresent();
     }

@@ -39,6 +39,11 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
             boolean holds = q.holds(city);
             if (beacon == null) {
                 two.add(city + " is not heard of");
+            } else if (holds
+                    && q.epoch()
+                            .filter(last -> OtherDatabase.substitutes(last, beacon))
+                            .isPresent()) {
+                one.add(city + " holds primacy but runs another database than the estate's");
             } else if (holds && q.holderLacksPrimary()) {
                 one.add(city + " holds primacy but runs no primary");
             } else if (beacon.unsound().isPresent()) {
@@ -77,6 +82,8 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
             one.add(primaries + " each run a primary");
         } else if (primaries.isEmpty() && Adoption.missing(s, q).isEmpty()) {
             one.add("no city is seen to run a primary");
+        } else if (Adoption.orphaned(q)) {
+            one.add("no city is seen to run a primary of the estate's database");
         }
         two.add("the estate is not guarded yet: no other city would take over");
     }

@@ -33,6 +33,7 @@ public enum Reason {
     NO_CANDIDATE(Event.WARNING, Holding.CHOOSING, Standstill.WRITES),
     NO_DATA(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     NO_SUCCESSOR(Event.WARNING, Holding.DATABASE, Standstill.WRITES),
+    OTHER_DATABASE(Event.WARNING, Holding.STILL, Standstill.GUARD),
     PAUSED(Event.WARNING, Holding.PAUSED, Standstill.WRITES),
     PERMIT_ENDED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     QUORUM_FULL(Event.WARNING, Holding.CUT_OFF, Standstill.NOTHING),
@@ -54,6 +55,7 @@ public enum Reason {
     SWITCHOVER_CALLED_OFF(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     SWITCHOVER_WAITS(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     TWO_PRIMARIES(Event.WARNING, Holding.ADOPTING, Standstill.GUARD),
+    UPSTREAM_DOWN(Event.WARNING, Holding.STANDBY, Standstill.NOTHING),
     UPSTREAM_UNKNOWN(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     WAL_REMOVED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     YIELDING(Event.NORMAL, Holding.YIELDING, Standstill.WRITES);

@@ -38,7 +38,9 @@ final class Restraint {
         return switch (decision) {
             case Contend contend ->
                 (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.HOLDER_SEALED) && another;
-            case StepDown stepDown -> stepDown.reason() == Reason.DATABASE_DOWN && !namedInVain(s);
+            case StepDown stepDown ->
+                stepDown.reason() == Reason.OTHER_DATABASE
+                        || stepDown.reason() == Reason.DATABASE_DOWN && !namedInVain(s);
             case Demote demote ->
                 s.quorum() instanceof Quorum.Reachable q
                         && q.epoch().flatMap(EpochRecord::successor).isEmpty();

@@ -22,9 +22,16 @@ public enum Standstill {
         Standstill lasting = hold.reason().standstill();
         return switch (lasting) {
             case NOTHING -> NOTHING;
-            case GUARD -> seen.estate().dryRun() ? NOTHING : GUARD;
+            case GUARD -> unguarded(seen, quorum);
             case WRITES, WRITES_BY_POLICY -> nobodyWrites(seen, quorum) ? lasting : NOTHING;
         };
+    }
+
+    private static Standstill unguarded(Snapshot seen, Quorum.Reachable quorum) {
+        if (seen.estate().dryRun() || quorum.holder().isPresent()) {
+            return NOTHING;
+        }
+        return Adoption.orphaned(quorum) ? WRITES : GUARD;
     }
 
     private static boolean nobodyWrites(Snapshot seen, Quorum.Reachable quorum) {

@@ -20,7 +20,7 @@ class MemberTest {
     private static final Permit PERMIT = new Permit.Primary(7, ENDED);
 
     @ParameterizedTest
-    @ValueSource(strings = {"stopped", "crashed", "start failed", "creating replica", "initializing new cluster"})
+    @ValueSource(strings = {"stopped", "crashed", "start failed", "creating replica"})
     void a_member_without_a_database_accepts_no_writes(String state) {
         assertTrue(stopped(state, Member.Role.PRIMARY).certainlyReadOnly());
     }
@@ -34,7 +34,9 @@ class MemberTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"unknown", "stopping", "stop failed", "restarting", "restart failed"})
+    @ValueSource(
+            strings = {"unknown", "stopping", "stop failed", "restarting", "restart failed", "initializing new cluster"
+            })
     void a_member_whose_database_may_run_is_not_certainly_read_only(String state) {
         assertFalse(stopped(state, Member.Role.REPLICA).certainlyReadOnly());
     }

@@ -1,0 +1,142 @@
+package dev.siaga.rules.failover;
+
+import dev.siaga.rules.failover.FailoverDecision.Hold;
+import dev.siaga.rules.failover.Quorum.Holder;
+import dev.siaga.rules.failover.Quorum.Reachable;
+import dev.siaga.rules.words.City;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A city runs another database than the estate's. Patroni makes an empty one when a cluster is installed again without
+ * its data. That one must not be primary: each standby that connects to it fails to rewind, and deletes its own data.
+ *
+ * <p>A major upgrade gives a new system identifier too, but its log goes on from the old one. So only a database with
+ * less log than the estate had counts as a substitute.
+ */
+public final class OtherDatabase {
+    private OtherDatabase() {}
+
+    /** Whether a database is known to be no substitute. Patroni tells no identifier while it makes one. */
+    public static boolean counts(EpochRecord last, Optional<String> system, Lsn position) {
+        return !lacksLog(last, position) || system.equals(Optional.of(last.systemIdentifier()));
+    }
+
+    /** Whether the holder's primary may be a substitute: what writers send there would be lost. */
+    public static boolean awaitsWriters(Snapshot s) {
+        if (!(s.quorum() instanceof Reachable q)
+                || q.holder().isEmpty()
+                || q.epoch().isEmpty()) {
+            return false;
+        }
+        EpochRecord last = q.epoch().get();
+        return q.holds(s.self())
+                ? s.evidence().running(Member.Role.PRIMARY).stream()
+                        .anyMatch(own -> !counts(last, own.systemIdentifier(), own.position()))
+                : Stream.ofNullable(q.beacons().get(last.city()))
+                        .anyMatch(b ->
+                                b.role() == Beacon.Role.PRIMARY && !counts(last, b.systemIdentifier(), b.position()));
+    }
+
+    /** It doesn't wait for a successor: no primary is better than this one. */
+    static Optional<FailoverDecision> toStepDown(Snapshot s, EpochRecord last) {
+        return substitutes(last, s.evidence())
+                ? Optional.of(new FailoverDecision.StepDown(
+                        last.epoch(),
+                        Reason.OTHER_DATABASE,
+                        "this city's Patroni has a new database in the place of the estate's: giving up primacy"))
+                : Optional.empty();
+    }
+
+    /**
+     * Siaga can't know what that database is worth, so it stays. It follows nobody: Patroni would delete it when the
+     * rewind fails.
+     */
+    static Optional<FailoverDecision> keptApart(Snapshot s, Reachable q, Holder h) {
+        if (!runsHere(s) || !differsFromHolder(q, s.evidence().systemIdentifier())) {
+            return Optional.empty();
+        }
+        String why = "this city runs another database than the estate's";
+        return Optional.of(
+                s.evidence().settings().isEmpty() || s.evidence().standsBy()
+                        ? new Hold(
+                                Reason.OTHER_DATABASE,
+                                "%s: delete its Patroni cluster with the data, and install it again as a standby of %s"
+                                        .formatted(why, h.city()))
+                        : new FailoverDecision.Follow(
+                                h.city(),
+                                Estate.Upstream.NOWHERE,
+                                Optional.empty(),
+                                h.epoch(),
+                                Optional.empty(),
+                                Reason.OTHER_DATABASE,
+                                why + ": making it read-only"));
+    }
+
+    /**
+     * Why a city may not begin an epoch where no record says what the estate is. If another city was cloned from its
+     * database, that one is wanted.
+     */
+    static Optional<String> notAdopted(Reachable q, City city) {
+        Beacon own = q.beacons().get(city);
+        List<Beacon> others = q.beacons().values().stream()
+                .filter(b -> !b.city().equals(city) && b.systemIdentifier().isPresent())
+                .toList();
+        if (others.stream().anyMatch(b -> b.systemIdentifier().equals(own.systemIdentifier()))) {
+            return Optional.empty();
+        }
+        return others.stream()
+                .filter(b -> b.position().compareTo(own.position()) > 0)
+                .map(b -> b.city().name())
+                .sorted()
+                .reduce((one, next) -> one + " and " + next)
+                .map(keepers ->
+                        "%s doesn't show the estate's database, which is in %s: if it has a new one, remove that, and promote another city by hand"
+                                .formatted(city, keepers));
+    }
+
+    /** Whether readers would find a substitute at this member. */
+    static boolean substitutes(Snapshot s, Member.Running member) {
+        return s.quorum() instanceof Reachable q
+                && q.epoch()
+                        .filter(last -> substitutes(last, member.systemIdentifier(), member.position()))
+                        .isPresent();
+    }
+
+    static boolean runsHere(Snapshot s) {
+        return s.quorum() instanceof Reachable q
+                && q.epoch()
+                        .filter(last -> differ(s.evidence().systemIdentifier(), Optional.of(last.systemIdentifier())))
+                        .isPresent();
+    }
+
+    /** False where one of them doesn't tell. */
+    static boolean differ(Optional<String> one, Optional<String> other) {
+        return one.isPresent() && other.isPresent() && !one.equals(other);
+    }
+
+    static boolean differsFromHolder(Reachable q, Optional<String> system) {
+        return differ(system, q.holder().map(h -> q.beacons().get(h.city())).flatMap(Beacon::systemIdentifier));
+    }
+
+    static boolean substitutes(EpochRecord last, Beacon city) {
+        return substitutes(last, city.systemIdentifier(), city.position());
+    }
+
+    /** Seen while it is being made, it never gets Patroni's lock, and no client comes there. */
+    private static boolean substitutes(EpochRecord last, Evidence own) {
+        return own.members().stream().anyMatch(m -> m instanceof Member.Stopped down && down.initializing())
+                || own.furthest()
+                        .filter(member -> substitutes(last, member.systemIdentifier(), member.position()))
+                        .isPresent();
+    }
+
+    private static boolean substitutes(EpochRecord last, Optional<String> system, Lsn position) {
+        return differ(system, Optional.of(last.systemIdentifier())) && lacksLog(last, position);
+    }
+
+    private static boolean lacksLog(EpochRecord last, Lsn position) {
+        return position.compareTo(last.floor()) < 0;
+    }
+}

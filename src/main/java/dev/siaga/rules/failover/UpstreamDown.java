@@ -1,0 +1,74 @@
+package dev.siaga.rules.failover;
+
+import dev.siaga.rules.failover.FailoverDecision.Hold;
+import dev.siaga.rules.failover.Quorum.Reachable;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A standby city lets go of the primary city while that one shows no database. What answers there next may be an
+ * {@link OtherDatabase}, and Patroni needs only one loop to delete all members' data for it. So the city follows again
+ * only when a beacon has shown what runs there.
+ */
+final class UpstreamDown {
+    /** All other waits are steps of a move, which turns the city soon. */
+    private static final Set<Reason> MAY_LAST = EnumSet.of(
+            Reason.FOLLOWING,
+            Reason.ADOPTION_AWAITS_CITIES,
+            Reason.ADOPTION_AWAITS_PRIMARY,
+            Reason.OTHER_DATABASE,
+            Reason.NO_CANDIDATE,
+            Reason.RECOVERY_POINT_EXCEEDED);
+
+    private UpstreamDown() {}
+
+    /** Also in a pause: it moves nothing. */
+    static FailoverDecision insteadOf(Snapshot s, FailoverDecision decision) {
+        boolean waits = decision instanceof Hold
+                && (MAY_LAST.contains(decision.reason()) || s.estate().paused());
+        if (!waits || s.estate().dryRun() || !(s.quorum() instanceof Reachable q) || streams(s.evidence())) {
+            return decision;
+        }
+        return q.epoch()
+                .filter(last -> s.evidence().follows(s.estate().upstreams().get(last.city())))
+                .filter(last -> endangered(s, q, last))
+                .<FailoverDecision>map(last -> new FailoverDecision.StopReceiving(
+                        last.epoch(),
+                        Reason.UPSTREAM_DOWN,
+                        "%s shows no database of the estate: this city stops connecting to it".formatted(last.city())))
+                .orElse(decision);
+    }
+
+    static Optional<FailoverDecision> lasts(Snapshot s, Reachable q, EpochRecord last) {
+        return s.evidence().receivesNothing() && endangered(s, q, last)
+                ? Optional.of(new Hold(
+                        Reason.UPSTREAM_DOWN,
+                        "waiting until %s runs the estate's database: another one there would cost this city its data"
+                                .formatted(last.city())))
+                : Optional.empty();
+    }
+
+    private static boolean endangered(Snapshot s, Reachable q, EpochRecord last) {
+        Beacon upstream = q.beacons().get(last.city());
+        return s.permit() instanceof Permit.Standby
+                && !last.city().equals(s.self())
+                && last.successor().isEmpty()
+                && (upstream == null
+                        ? q.holder().isEmpty()
+                        : !OtherDatabase.counts(last, upstream.systemIdentifier(), upstream.position()))
+                && hasData(s);
+    }
+
+    /** A member that doesn't run may have it too. */
+    private static boolean hasData(Snapshot s) {
+        return !OtherDatabase.runsHere(s) && !s.evidence().members().stream().allMatch(Member.Empty.class::isInstance);
+    }
+
+    /** Without a leader, each member streams from the primary. */
+    private static boolean streams(Evidence seen) {
+        return seen.streaming()
+                .orElseGet(() ->
+                        seen.members().stream().anyMatch(m -> m instanceof Member.Running runs && runs.streaming()));
+    }
+}

@@ -1,0 +1,181 @@
+package dev.siaga.lab.estate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.siaga.lab.City;
+import dev.siaga.lab.maker.Maker;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The primary city's database is deleted with its data, and its manifests then make an empty one. */
+@Tag("slow")
+class ReinstallIT extends FaultScenario {
+    private static final String REASON = "OtherDatabase";
+
+    /** Patroni needs one to delete a standby's data. */
+    private static final Duration PATRONI_LOOPS = Duration.ofSeconds(10);
+
+    @Test
+    @Order(1)
+    @Fault("reinstalled")
+    void another_city_takes_over_from_an_empty_database() throws SQLException {
+        takesOver("reinstalled");
+    }
+
+    @Test
+    @Order(2)
+    @Fault("synchronous-reinstalled")
+    void it_does_so_where_commits_wait_for_other_cities() throws SQLException {
+        running().commitsWait(true);
+        takesOver("synchronous-reinstalled");
+        running().commitsWait(false);
+    }
+
+    @Test
+    @Order(3)
+    @Fault("paused-reinstalled")
+    void the_other_cities_keep_their_data_in_a_pause() throws SQLException {
+        patchPolicy("{\"paused\": true}");
+        var data = DataFolders.of(running());
+        var lost = new CityDatabase(running(), old());
+        lost.remove();
+        lost.install(old());
+        awaitDecision(List.of(old()), "Paused");
+        running()
+                .until(
+                        "the empty database to be primary",
+                        PATIENCE,
+                        () -> running().estate().role(old()).equals("primary"));
+        RunningEstate.last(PATRONI_LOOPS);
+        awaitDecision(others(), "UpstreamDown");
+
+        faultBegins();
+        patchPolicy("{\"paused\": false}");
+
+        var next = takenOver("paused-reinstalled-takeover");
+        lost.remove();
+        lost.install(next);
+        judge("paused-reinstalled", next, data);
+    }
+
+    /** Follows the steps of docs/operations.md. */
+    @Test
+    @Order(4)
+    @Fault("reinstalled-with-policy")
+    void an_empty_database_is_not_adopted_when_the_policy_had_gone_too() throws Exception {
+        var data = DataFolders.of(running());
+        var lost = new CityDatabase(running(), old());
+        lost.letGo();
+        lost.remove();
+        lost.install(old());
+        running()
+                .until("a human to be called", PATIENCE, () -> others().stream().anyMatch(this::calls));
+
+        OperatorInstall.applyEstate(lab(), old());
+
+        awaitDecision(City.ALL, REASON);
+        assertEquals(epochBefore(), running().policies().epoch());
+        for (City city : others()) {
+            assertEquals(List.of(), running().estate().led(city, "orders-rw"), "writers of " + city);
+        }
+        lost.remove();
+        var next = promoteByHand();
+        lost.install(next);
+        City.ALL.forEach(city -> OperatorInstall.applyEstate(lab(), city));
+        judge("reinstalled-with-policy", next, data);
+    }
+
+    @Test
+    @Order(5)
+    @Fault("let-go-and-cut-off")
+    void cities_that_have_let_go_of_an_unguarded_primary_follow_it_again_with_their_data() throws SQLException {
+        var data = DataFolders.of(running());
+        new CityDatabase(running(), old()).letGo();
+        lab().cutOff(old().name());
+        running()
+                .until(
+                        "the others to let go",
+                        PATIENCE,
+                        () -> others().stream().allMatch(city -> announces(city, "UpstreamDown")));
+
+        lab().healAll();
+        OperatorInstall.applyEstate(lab(), old());
+
+        assertEquals(old(), running().settle());
+        running().awaitSameRows(PATIENCE);
+        tell("let-go-and-cut-off");
+        assertEquals(Set.of(), data.clonedSince());
+    }
+
+    private void takesOver(String scenario) throws SQLException {
+        patchPolicy("{\"databaseDownAfter\": \"10m\"}");
+        var data = DataFolders.of(running());
+        var lost = new CityDatabase(running(), old());
+        lost.remove();
+
+        faultBegins();
+        lost.install(old());
+
+        var next = takenOver(scenario + "-takeover");
+        awaitDecision(List.of(old()), REASON);
+        running()
+                .until(
+                        "the empty database to be read-only",
+                        PATIENCE,
+                        () -> running().estate().primaries().stream()
+                                .allMatch(member -> member.city().equals(next)));
+        lost.remove();
+        lost.install(next);
+        judge(scenario, next, data);
+        assertNull(status(next).orElseThrow().history().getFirst().lostBytes(), "nobody can know what was lost");
+    }
+
+    private City promoteByHand() throws Exception {
+        City.ALL.forEach(city -> new CityDatabase(running(), city).letGo());
+        City next = others().getFirst();
+        configure(next, "{\"standby_cluster\": null}");
+        configure(
+                others().getLast(),
+                "{\"standby_cluster\": {\"host\": \"%s\", \"port\": 5432}}".formatted(Maker.streamIp(next)));
+        return next;
+    }
+
+    private void awaitDecision(List<City> cities, String reason) {
+        running()
+                .until(
+                        cities + " to decide for " + reason,
+                        PATIENCE,
+                        () -> cities.stream().allMatch(city -> decides(city, reason)));
+    }
+
+    private boolean calls(City city) {
+        return new Incidents(lab())
+                .in(city).stream()
+                        .anyMatch(incident ->
+                                incident.getSpec().summary().startsWith("the policy was deleted in " + old()));
+    }
+
+    private void judge(String scenario, City primary, DataFolders before) throws SQLException {
+        running().awaitWhole(primary, PATIENCE);
+        running().awaitWrites(City.ALL, PATIENCE);
+        running().awaitSameRows(PATIENCE);
+        tell(scenario);
+        assertEquals(List.of(), lost());
+        assertEquals(pods(old()), before.clonedSince());
+        assertFalse(decides(old(), REASON));
+    }
+
+    private Set<String> pods(City city) {
+        return running().estate().members(city).stream()
+                .map(DatabaseMember::pod)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,247 @@
+package dev.siaga.rules.failover;
+
+import static dev.siaga.rules.failover.Beacon.Role.PRIMARY;
+import static dev.siaga.rules.failover.Beacon.Role.STANDBY;
+import static dev.siaga.rules.failover.Given.BANDUNG;
+import static dev.siaga.rules.failover.Given.GRACE;
+import static dev.siaga.rules.failover.Given.JAKARTA;
+import static dev.siaga.rules.failover.Given.NOW;
+import static dev.siaga.rules.failover.Given.SURABAYA;
+import static dev.siaga.rules.failover.Given.SYSTEM;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.rules.words.City;
+import dev.siaga.rules.words.SiagaLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The estate's log ends at 1000, and ended at 900 a recovery point ago. */
+class OtherDatabaseTest {
+    private static final String OTHER = "7400000000000000002";
+    private static final long EMPTY = 50;
+    private static final long UPGRADED = 1100;
+
+    @Test
+    void a_holder_with_an_empty_database_gives_up_at_once_also_without_a_successor() {
+        assertDecides("StepDown OtherDatabase", reinstalled(JAKARTA));
+        assertDecides(
+                "StepDown OtherDatabase", reinstalled(JAKARTA).without(BANDUNG).without(SURABAYA));
+    }
+
+    @Test
+    void it_gives_up_while_patroni_still_makes_that_database() {
+        var making = new Member.Stopped("member-0", "initializing new cluster", Optional.empty());
+
+        assertDecides("StepDown OtherDatabase", Given.in(JAKARTA).evidence(unconfigured(making)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        OTHER + ", 899, StepDown, false",
+        OTHER + ", 900, Serve, true",
+        SYSTEM + ", 50, Serve, true",
+        ", 50, Serve, false"
+    })
+    void an_upgraded_or_restored_database_stays_primary(String system, long at, String action, boolean recorded) {
+        var primary = member(Member.Role.PRIMARY, system, at);
+
+        assertEquals(
+                action, Given.in(JAKARTA).evidence(leading(primary)).decision().action());
+        assertEquals(
+                recorded, OtherDatabase.counts(Given.record(1, JAKARTA), Optional.ofNullable(system), new Lsn(at)));
+    }
+
+    @Test
+    void no_city_leads_its_writers_there() {
+        for (City city : Given.CITIES) {
+            Snapshot seen = reinstalled(city).snapshot();
+            assertTrue(OtherDatabase.awaitsWriters(seen), city.name());
+            assertEquals(SiagaLevel.SIAGA_1, Readiness.of(seen).level());
+            assertFalse(OtherDatabase.awaitsWriters(Given.in(city).snapshot()));
+        }
+    }
+
+    @Test
+    void nor_while_patroni_does_not_tell_yet_which_database_it_is() {
+        Given making = Given.in(JAKARTA).evidence(leading(member(Member.Role.PRIMARY, null, EMPTY)));
+
+        assertTrue(OtherDatabase.awaitsWriters(making.snapshot()));
+    }
+
+    @Test
+    void in_a_pause_or_a_dry_run_it_stays_primary_without_writers() {
+        assertDecides("Hold Paused", reinstalled(JAKARTA).paused());
+        assertDecides("Hold DryRun", reinstalled(JAKARTA).dryRun());
+        assertTrue(OtherDatabase.awaitsWriters(reinstalled(BANDUNG).paused().snapshot()));
+    }
+
+    @Test
+    void under_another_holder_it_is_made_read_only_follows_nobody_and_tells_no_loss() {
+        var follow = (FailoverDecision.Follow) replaced().decision();
+
+        assertEquals(Estate.Upstream.NOWHERE, follow.upstream());
+        assertEquals(Optional.empty(), follow.divergence());
+    }
+
+    @Test
+    void then_it_waits_for_a_human_and_so_does_one_that_patroni_has_no_configuration_for() {
+        var member = member(Member.Role.REPLICA, OTHER, EMPTY);
+        var standby = new Evidence.Observed(
+                NOW, List.of(member), SynchronousGiven.receivingNothing().settings(), Duration.ZERO);
+
+        for (Evidence seen : List.of(standby, unconfigured(member))) {
+            Given given = replaced().evidence(seen);
+            assertDecides("Hold OtherDatabase", given);
+            assertEquals(Standstill.NOTHING, Standstill.of(given.snapshot(), given.decision()));
+        }
+    }
+
+    @Test
+    void it_never_says_that_it_has_all_that_its_city_had_acknowledged() {
+        Given stopped = reinstalled(JAKARTA)
+                .vacantFor(GRACE)
+                .record(SynchronousGiven.record(SynchronousGiven.SUSPECTED))
+                .permit(new Permit.Primary(1, NOW.minusSeconds(60), true))
+                .without(SURABAYA);
+        Beacon fenced = Given.fenced(JAKARTA, 1);
+
+        stopped.evidence(leading(member(Member.Role.REPLICA, SYSTEM, 1000)));
+        assertTrue(CityReport.says(stopped.snapshot(), fenced, Optional.empty()).isPresent());
+        stopped.evidence(leading(member(Member.Role.REPLICA, OTHER, EMPTY)));
+        assertEquals(Optional.empty(), CityReport.says(stopped.snapshot(), fenced, Optional.empty()));
+    }
+
+    @Test
+    void no_data_is_deleted_for_being_kept_in_another_database() {
+        assertTrue(mayGo(Given.in(BANDUNG)) && mayGo(Given.in(JAKARTA)));
+
+        assertFalse(mayGo(Given.in(BANDUNG).beacon(other(JAKARTA, PRIMARY, UPGRADED))));
+        assertFalse(
+                mayGo(Given.in(JAKARTA).beacon(other(BANDUNG, STANDBY, EMPTY)).without(SURABAYA)));
+    }
+
+    @Test
+    void no_reader_is_sent_to_one_however_long_its_log_is() {
+        Snapshot seen =
+                Given.in(BANDUNG).beacon(other(SURABAYA, STANDBY, UPGRADED)).snapshot();
+
+        assertFalse(Readers.of(seen, SURABAYA));
+        assertTrue(Readers.of(seen, BANDUNG));
+    }
+
+    @Test
+    void readers_do_not_stay_with_a_member_that_came_back_empty() {
+        assertEquals(List.of(), Readers.running(reinstalled(JAKARTA).snapshot()));
+    }
+
+    @Test
+    void the_last_holder_does_not_go_on_with_an_empty_database_after_the_quorum_lost_its_data() {
+        assertDecides("Hold QuorumWiped", reinstalled(JAKARTA).wiped());
+    }
+
+    @Test
+    void an_empty_database_is_not_adopted_while_only_others_have_the_estates() {
+        for (City city : Given.CITIES) {
+            Given given = streamless(letGo(reinstalled(city)));
+
+            assertDecides("Hold OtherDatabase", given);
+            assertHumanIsCalled(given);
+        }
+    }
+
+    @Test
+    void nor_is_one_whose_beacon_was_written_while_patroni_made_it() {
+        var making = new Beacon(
+                JAKARTA, PRIMARY, 2, 1, Optional.empty(), 1, new Lsn(EMPTY), 0, GRACE, 0, 1, Optional.empty());
+
+        assertDecides("Hold OtherDatabase", letGo(reinstalled(JAKARTA)).beacon(making));
+    }
+
+    @Test
+    void a_new_database_is_adopted_once_another_city_has_it_or_if_it_goes_on_with_the_log() {
+        assertDecides("Contend Adopted", letGo(reinstalled(JAKARTA)).beacon(other(BANDUNG, STANDBY, EMPTY)));
+        assertDecides("Contend Adopted", letGo(Given.in(JAKARTA)).beacon(other(JAKARTA, PRIMARY, UPGRADED)));
+    }
+
+    @Test
+    void a_human_is_called_if_nothing_streams_from_a_primary_that_was_let_go() {
+        Given letGo = letGo(Given.in(BANDUNG)).without(JAKARTA);
+        assertEquals(Standstill.GUARD, Standstill.of(letGo.snapshot(), letGo.decision()));
+        assertEquals(SiagaLevel.SIAGA_2, Readiness.of(letGo.snapshot()).level());
+
+        assertDecides("Hold AdoptionAwaitsCities", streamless(letGo));
+        assertHumanIsCalled(letGo);
+    }
+
+    private static void assertHumanIsCalled(Given given) {
+        assertEquals(Standstill.WRITES, Standstill.of(given.snapshot(), given.decision()));
+        assertEquals(SiagaLevel.SIAGA_1, Readiness.of(given.snapshot()).level());
+    }
+
+    private static void assertDecides(String expected, Given given) {
+        FailoverDecision decision = given.decision();
+        assertEquals(expected, decision.action() + " " + decision.reason().word(), decision.message());
+    }
+
+    private static boolean mayGo(Given given) {
+        Snapshot seen = given.snapshot();
+        return BrokenMember.mayGo(seen, (Quorum.Reachable) seen.quorum());
+    }
+
+    /** Jakarta holds primacy, and runs an empty database. */
+    private static Given reinstalled(City seenFrom) {
+        Given given = Given.in(seenFrom).beacon(other(JAKARTA, PRIMARY, EMPTY));
+        return seenFrom.equals(JAKARTA) ? given.evidence(leading(member(Member.Role.PRIMARY, OTHER, EMPTY))) : given;
+    }
+
+    /** Bandung has taken over from it. */
+    private static Given replaced() {
+        return reinstalled(JAKARTA)
+                .holder(BANDUNG, 2)
+                .beacon(Given.beacon(BANDUNG, PRIMARY, 1000))
+                .permit(new Permit.Absent());
+    }
+
+    private static Given letGo(Given given) {
+        return given.vacantFor(GRACE).record(Given.record(1, JAKARTA).retire());
+    }
+
+    private static Given streamless(Given given) {
+        for (City city : List.of(BANDUNG, SURABAYA)) {
+            given.beacon(Given.beacon(city, STANDBY, 1000).standing(Beacon.Standing.SOUND.unsteady(true)));
+        }
+        return given;
+    }
+
+    private static Beacon other(City city, Beacon.Role role, long at) {
+        return new Beacon(city, role, 2, 2, Optional.of(OTHER), 1, new Lsn(at), 1, GRACE, 0, 1, Optional.empty());
+    }
+
+    private static Member.Running member(Member.Role role, String system, long at) {
+        return new Member.Running(
+                "member-0",
+                "10.0.0.1",
+                role,
+                1,
+                new Lsn(at),
+                false,
+                Optional.ofNullable(system),
+                Optional.empty(),
+                true,
+                Followers.UNKNOWN);
+    }
+
+    private static Evidence leading(Member member) {
+        return new Evidence.Observed(NOW, List.of(member), Given.primary().settings(), Duration.ZERO);
+    }
+
+    private static Evidence unconfigured(Member member) {
+        return new Evidence.Observed(NOW, List.of(member), Optional.empty(), Duration.ZERO);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.siaga.rules.failover;
+
+import static dev.siaga.rules.failover.Given.BANDUNG;
+import static dev.siaga.rules.failover.Given.GRACE;
+import static dev.siaga.rules.failover.Given.JAKARTA;
+import static dev.siaga.rules.failover.Given.NOW;
+import static dev.siaga.rules.failover.Given.SURABAYA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Bandung's stream from Jakarta has ended. The estate's log ended at 900 a recovery point ago. */
+class UpstreamDownTest {
+    private static final String LETS_GO = "StopReceiving UpstreamDown";
+    private static final Beacon DOWN = jakarta(Beacon.Role.UNKNOWN, null, 0);
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNKNOWN, , 0, StopReceiving UpstreamDown, Hold UpstreamDown",
+        "PRIMARY, , 50, StopReceiving UpstreamDown, Hold UpstreamDown",
+        "PRIMARY, 74, 50, StopReceiving UpstreamDown, Hold UpstreamDown",
+        "PRIMARY, 74, 1100, Hold Following, Follow Rejoining",
+        "PRIMARY, " + Given.SYSTEM + ", 50, Hold Following, Follow Rejoining",
+        "READ_ONLY, " + Given.SYSTEM + ", 1000, Hold Following, Hold AwaitingNewPrimary"
+    })
+    void a_city_connects_only_to_a_database_that_a_beacon_has_shown(
+            Beacon.Role role, String system, long at, String connected, String afterwards) {
+        Given given = cut().beacon(jakarta(role, system, at));
+
+        assertEquals(connected, decided(given));
+        assertEquals(afterwards, decided(given.evidence(SynchronousGiven.receivingNothing())));
+    }
+
+    @Test
+    void one_that_streams_goes_on_whatever_the_beacon_says() {
+        assertEquals("Hold Following", decided(Given.in(BANDUNG).beacon(DOWN)));
+        assertEquals(
+                "Hold Following",
+                decided(cut().beacon(DOWN).evidence(with(Members.member("a", Member.Role.REPLICA, 1000, true)))));
+    }
+
+    @Test
+    void members_that_do_not_run_are_protected_too_unless_they_have_no_data() {
+        Given given = cut().beacon(DOWN);
+
+        assertEquals(LETS_GO, decided(given.evidence(with(new Member.Stopped("a", "stopped", Optional.empty())))));
+        given.evidence(new Evidence.Observed(
+                NOW,
+                List.of(new Member.Empty("a")),
+                SynchronousGiven.receivingNothing().settings(),
+                Duration.ZERO));
+        assertEquals("Follow Rejoining", decided(given.beacon(jakarta(Beacon.Role.PRIMARY, "74", 50))));
+    }
+
+    @Test
+    void it_lets_go_in_a_pause_and_not_in_a_dry_run() {
+        assertEquals(LETS_GO, decided(cut().beacon(DOWN).paused()));
+        assertEquals(LETS_GO, decided(cut().holderGone(GRACE).paused()));
+        assertEquals("Hold Following", decided(cut().beacon(DOWN).dryRun()));
+    }
+
+    @Test
+    void it_lets_go_while_a_human_must_decide() {
+        assertEquals(
+                LETS_GO,
+                decided(cut().holderGone(GRACE).record(Given.record(1, JAKARTA).retire())));
+        assertEquals(LETS_GO, decided(cut().holderGone(GRACE).without(BANDUNG).without(SURABAYA)));
+    }
+
+    @Test
+    void no_move_is_held_up_by_it() {
+        assertEquals("Contend HolderLost", decided(cut().holderGone(GRACE)));
+        assertEquals("Hold Following", decided(cut().beacon(DOWN).handover(BANDUNG, Duration.ZERO)));
+    }
+
+    private static Given cut() {
+        return Given.in(BANDUNG).evidence(Given.led(1000, 1000));
+    }
+
+    private static Evidence with(Member member) {
+        return new Evidence.Observed(
+                NOW, List.of(member), Given.standbyOf(JAKARTA).settings(), Duration.ZERO);
+    }
+
+    private static Beacon jakarta(Beacon.Role role, String system, long at) {
+        return new Beacon(
+                JAKARTA, role, 2, 2, Optional.ofNullable(system), 1, new Lsn(at), 1, GRACE, 0, 1, Optional.empty());
+    }
+
+    private static String decided(Given given) {
+        FailoverDecision decision = given.decision();
+        return decision.action() + " " + decision.reason().word();
+    }
+}
