@@ -20,6 +20,7 @@ bootstrap:
       use_slots: true
       remove_data_directory_on_rewind_failure: true
       remove_data_directory_on_diverged_timelines: true
+      bin_name: {pg_rewind: /etc/patroni/guard-rewind.sh} # without it those two delete the data for an empty primary, too
       parameters:
         wal_log_hints: "on"
         wal_level: replica

@@ -5,4 +5,4 @@ namespace: orders
 resources: [namespace.yaml, storage.yaml, archive.yaml, credentials.yaml, patroni.yaml, members]
 configMapGenerator:
   - name: patroni
-    files: [10-estate.yml, 12-promotion.yml, 14-archive.yml, guard-promotion.py, log-end.py]
+    files: [10-estate.yml, 12-promotion.yml, 14-archive.yml, guard-promotion.py, guard-rewind.sh, log-end.py]

@@ -82,6 +82,7 @@ spec:
       volumes:
         - name: configuration
           projected:
+            defaultMode: 0555 # Patroni runs guard-rewind.sh as a program
             sources:
               - configMap: {name: patroni}
               - configMap: {name: patroni-city}

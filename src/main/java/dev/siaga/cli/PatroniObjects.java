@@ -63,12 +63,23 @@ final class PatroniObjects {
                     on(config.path("synchronous_mode"))
                             || config.path("synchronous_mode").asText().equals("quorum"),
                     on(postgresql.path("use_pg_rewind")),
-                    on(postgresql.path("remove_data_directory_on_rewind_failure")),
+                    failedRewind(postgresql),
                     on(postgresql.path("parameters").path("wal_log_hints")),
                     SlotFacts.of(config));
         } catch (JsonProcessingException e) {
             throw new Problem("Patroni's configuration is no JSON: " + e.getOriginalMessage());
         }
+    }
+
+    /** Patroni deletes after a failed rewind by either setting. */
+    private static Facts.FailedRewind failedRewind(JsonNode postgresql) {
+        if (!on(postgresql.path("remove_data_directory_on_rewind_failure"))
+                && !on(postgresql.path("remove_data_directory_on_diverged_timelines"))) {
+            return Facts.FailedRewind.KEPT;
+        }
+        return postgresql.path("bin_name").path("pg_rewind").asText().contains("guard-rewind")
+                ? Facts.FailedRewind.GUARDED
+                : Facts.FailedRewind.DELETED;
     }
 
     private static boolean on(JsonNode value) {

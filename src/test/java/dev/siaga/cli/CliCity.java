@@ -43,6 +43,7 @@ final class CliCity implements AutoCloseable {
     static final String CONFIG = """
             {"ttl": 30, "loop_wait": 10, "retry_timeout": 10, "synchronous_mode": true,
              "postgresql": {"use_pg_rewind": true, "remove_data_directory_on_rewind_failure": true,
+                            "bin_name": {"pg_rewind": "/etc/patroni/guard-rewind.sh"},
                             "parameters": {"wal_log_hints": "on", "max_slot_wal_keep_size": "1GB"}},
              "slots": {"siaga_bandung": {"type": "physical", "cluster_type": "primary"},
                        "siaga_surabaya": {"type": "physical", "cluster_type": "primary"}}}""";

@@ -99,6 +99,20 @@ class PlainPartsTest {
                 Duration.ZERO, Clocks.skew(NOON.plusMillis(900), NOON, NOON.plusSeconds(3600), NOON.plusSeconds(3600)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "rewind_failure, true, pg_rewind, DELETED",
+        "diverged_timelines, true, pg_rewind, DELETED",
+        "rewind_failure, true, /etc/patroni/guard-rewind.sh, GUARDED",
+        "rewind_failure, false, /etc/patroni/guard-rewind.sh, KEPT"
+    })
+    void eitherSettingDeletesAfterAFailedRewind(String on, boolean set, String program, Facts.FailedRewind expected) {
+        String config = """
+                {"postgresql": {"remove_data_directory_on_%s": %s, "bin_name": {"pg_rewind": "%s"}}}""".formatted(on, set, program);
+
+        assertEquals(expected, PatroniObjects.settings(config).failedRewind());
+    }
+
     @Test
     void patronisConfigurationHasPatronisDefaults() {
         assertEquals(
@@ -109,7 +123,7 @@ class PlainPartsTest {
                         false,
                         false,
                         false,
-                        false,
+                        Facts.FailedRewind.KEPT,
                         false,
                         new Facts.Slots(Set.of(), Set.of(), false)),
                 PatroniObjects.settings("{}"));

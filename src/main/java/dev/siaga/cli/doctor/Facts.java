@@ -89,6 +89,14 @@ public record Facts(
      */
     public record Slots(Set<String> kept, Set<String> everywhere, boolean bounded) {}
 
+    /** What becomes of a member's data when Patroni can't rewind it. */
+    public enum FailedRewind {
+        KEPT,
+        DELETED,
+        /** Deleted, unless the source is another database. */
+        GUARDED
+    }
+
     /** Patroni's dynamic configuration. */
     public record Settings(
             Timing.PatroniTiming timing,
@@ -96,7 +104,7 @@ public record Facts(
             boolean paused,
             boolean synchronous,
             boolean rewinds,
-            boolean clonesAfterFailedRewind,
+            FailedRewind failedRewind,
             boolean logsHints,
             Slots slots) {}
 

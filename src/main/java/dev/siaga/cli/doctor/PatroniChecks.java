@@ -71,13 +71,7 @@ final class PatroniChecks {
                                 "use_pg_rewind is off: an old primary that comes back must be cloned anew",
                                 owner.toSet().apply("postgresql.use_pg_rewind: true")))
                 .ifPresent(findings::add);
-        Doctor.when(
-                        settings.rewinds() && !settings.clonesAfterFailedRewind(),
-                        Finding.advice(
-                                "rewind",
-                                "a rewind that fails leaves the city without a database",
-                                owner.toSet().apply("postgresql.remove_data_directory_on_rewind_failure: true")))
-                .ifPresent(findings::add);
+        failedRewind(settings, owner).filter(_ -> settings.rewinds()).ifPresent(findings::add);
         Doctor.when(
                         settings.rewinds() && !settings.logsHints(),
                         Finding.advice(
@@ -93,6 +87,27 @@ final class PatroniChecks {
                         "rewind's rights",
                         "only the database knows: unless the rewind user is a superuser, it needs EXECUTE on pg_ls_dir, pg_stat_file and pg_read_binary_file (both forms), and the same password in all cities"));
         return findings;
+    }
+
+    private static Optional<Finding> failedRewind(Facts.Settings settings, Facts.Owner owner) {
+        String mount = "mount guard-rewind.sh of the samples into every member, as a program; then ";
+        String guard = "postgresql.bin_name.pg_rewind: PATH/guard-rewind.sh";
+        return switch (settings.failedRewind()) {
+            case KEPT ->
+                Optional.of(Finding.advice(
+                        "rewind",
+                        "a rewind that fails leaves the city without a database",
+                        mount
+                                + owner.toSet()
+                                        .apply(guard
+                                                + " and postgresql.remove_data_directory_on_rewind_failure: true")));
+            case DELETED ->
+                Optional.of(Finding.advice(
+                        "rewind",
+                        "Patroni deletes this city's data if an empty database takes the primary's place while Siaga can't act",
+                        mount + owner.toSet().apply(guard)));
+            case GUARDED -> Optional.empty();
+        };
     }
 
     private static List<Finding> slots(Facts.Slots slots, Map<String, String> wanted) {

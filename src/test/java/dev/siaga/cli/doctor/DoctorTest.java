@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DoctorTest extends ExaminedCity {
@@ -48,10 +49,7 @@ class DoctorTest extends ExaminedCity {
                                 new Timing.PatroniTiming(seconds(60), seconds(10), seconds(10)), false, false))),
                 mistake("Patroni and the fence", d -> d.settings = Known.seen(settings(PATRONI, true, false))),
                 mistake("Patroni and the fence", d -> d.settings = Known.seen(settings(PATRONI, false, true))),
-                mistake(
-                        "rewind",
-                        d -> d.settings = Known.seen(
-                                new Facts.Settings(PATRONI, false, false, true, false, true, true, SETTINGS.slots()))),
+                mistake("rewind", d -> d.settings = Known.seen(rewinding(false, Facts.FailedRewind.KEPT))),
                 mistake(
                         "slot for surabaya",
                         d -> d.settings = Known.seen(new Facts.Settings(
@@ -60,7 +58,7 @@ class DoctorTest extends ExaminedCity {
                                 false,
                                 true,
                                 true,
-                                true,
+                                Facts.FailedRewind.GUARDED,
                                 true,
                                 new Facts.Slots(Set.of("siaga_bandung"), Set.of(), true)))),
                 mistake("slot for bandung", d -> d.settings = Known.seen(slotted(Set.of("siaga_bandung"), false))),
@@ -112,6 +110,19 @@ class DoctorTest extends ExaminedCity {
                         .noneMatch(fault ->
                                 fault.message().isBlank() || fault.remedy().isBlank()),
                 faults::toString);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"KEPT", "DELETED"})
+    void deletingAfterAFailedRewindIsAdvisedOnlyWithItsGuard(Facts.FailedRewind unguarded) {
+        settings = Known.seen(rewinding(true, unguarded));
+
+        assertEquals(List.of("rewind"), advised());
+        assertTrue(with(examine(), Verdict.ADVICE).getFirst().remedy().contains("bin_name.pg_rewind"));
+    }
+
+    private static Facts.Settings rewinding(boolean rewinds, Facts.FailedRewind failed) {
+        return new Facts.Settings(PATRONI, false, false, true, rewinds, failed, true, SETTINGS.slots());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.siaga.cli.doctor;
 
+import static dev.siaga.cli.doctor.Facts.FailedRewind.GUARDED;
+
 import dev.siaga.cli.doctor.Facts.GuardPart.State;
 import dev.siaga.cli.doctor.Finding.Verdict;
 import dev.siaga.rules.failover.Timing;
@@ -27,7 +29,7 @@ abstract class ExaminedCity {
             seconds(10),
             seconds(600));
     static final Facts.Settings SETTINGS =
-            new Facts.Settings(PATRONI, false, false, true, true, true, true, slots(Set.of(), true));
+            new Facts.Settings(PATRONI, false, false, true, true, GUARDED, true, slots(Set.of(), true));
 
     Facts.Owner owner = owner(Optional.empty(), Optional.empty());
     Known<Facts.Operator> operator = Known.seen(new Facts.Operator(2, 2));
@@ -116,7 +118,7 @@ abstract class ExaminedCity {
     }
 
     static Facts.Settings slotted(Set<String> everywhere, boolean bounded) {
-        return new Facts.Settings(PATRONI, false, false, true, true, true, true, slots(everywhere, bounded));
+        return new Facts.Settings(PATRONI, false, false, true, true, GUARDED, true, slots(everywhere, bounded));
     }
 
     static Facts.Slots slots(Set<String> everywhere, boolean bounded) {
@@ -124,7 +126,7 @@ abstract class ExaminedCity {
     }
 
     static Facts.Settings settings(Timing.PatroniTiming timing, boolean failsafe, boolean paused) {
-        return new Facts.Settings(timing, failsafe, paused, true, true, true, true, SETTINGS.slots());
+        return new Facts.Settings(timing, failsafe, paused, true, true, GUARDED, true, SETTINGS.slots());
     }
 
     static Duration seconds(long number) {
