@@ -267,6 +267,9 @@ public class CityObserver {
     /** Where a primary's timeline began is asked until it is told, once for each timeline; the first one began nowhere. */
     private void followTimeline(EstateRuntime estate, Evidence.Observed seen) {
         Optional<Member.Running> primary = seen.running(Member.Role.PRIMARY);
+        if (primary.isEmpty()) {
+            estate.timeline().forget();
+        }
         long timeline = primary.map(Member.Running::timeline).orElse(0L);
         if (timeline <= 1 || estate.timeline().knows(timeline)) {
             return;

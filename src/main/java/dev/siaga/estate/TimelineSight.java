@@ -31,6 +31,12 @@ public final class TimelineSight {
         return began.filter(b -> b.timeline() == timeline).isPresent();
     }
 
+    /** While the city has no primary. Its next one may give the same number to another timeline, as after a clone. */
+    public void forget() {
+        began = Optional.empty();
+        asked = 0;
+    }
+
     /** @param settled how long Patroni may take to write what it knows */
     public void told(long timeline, List<HistoryEntry> history, Duration settled) {
         if (timeline != asked) {
