@@ -131,6 +131,13 @@ public class PatroniNotes {
                 .isPresent();
     }
 
+    /** Whether there is a configuration, and Patroni promotes a member by it. */
+    public boolean promotes(LocalCity city) {
+        return configuration(city)
+                .filter(text -> !standsBy(new String(text, StandardCharsets.UTF_8)))
+                .isPresent();
+    }
+
     private static boolean standsBy(String config) {
         try {
             return PatroniConfig.of(config).standbyCluster().isPresent();

@@ -13,8 +13,10 @@ import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumDocuments.EpochDocument;
 import dev.siaga.quorum.QuorumWrites;
 import dev.siaga.rules.failover.Fence;
+import dev.siaga.rules.failover.Permit;
 import jakarta.inject.Singleton;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * An estate's policy goes: its Patroni shall work unguarded. If this city holds primacy, the quorum is told first that nobody may be promoted. The
@@ -26,6 +28,8 @@ public class Retirement {
     public enum Progress {
         /** No majority of the quorum answers: another city would take over from a primary that is no longer fenced. */
         QUORUM_SILENT,
+        /** Another city was primary since, and without its fence this one would write beside it. */
+        SUPERSEDED,
         /** The API server may still judge by the binding. */
         UNBINDING,
         DONE
@@ -41,27 +45,44 @@ public class Retirement {
         this.guard = guard;
     }
 
-    /** The next step of it, to be repeated until it is done. */
-    public Progress advance(EstateRuntime estate) {
+    /**
+     * The next step of it, to be repeated until it is done.
+     *
+     * @param promotes whether this city's Patroni is configured to have a primary
+     */
+    public Progress advance(EstateRuntime estate, BooleanSupplier promotes) {
         estate.stop();
-        if (!toldToQuorum(estate)) {
+        EstateKey key = estate.key();
+        QuorumAnswer<Optional<KeyValue>> found = etcd.get(key.epochKey(), estate.patience());
+        if (!(found instanceof QuorumAnswer.Answered<Optional<KeyValue>>(Optional<KeyValue> pair, Revision _))
+                || !toldToQuorum(estate, pair)) {
             return Progress.QUORUM_SILENT;
+        }
+        boolean another = epoch(pair)
+                .filter(last -> !last.city().equals(estate.self().name()))
+                .isPresent();
+        Permits.Stored stored = permits.read(key);
+        if (another && stored.permit() instanceof Permit.Primary ended && promotes.getAsBoolean()) {
+            if (!ended.closed()) {
+                permits.seal(estate, stored); // only then the API server lets a human make this city a standby
+            }
+            return Progress.SUPERSEDED;
         }
         boolean bound = guard.remove(estate);
         if (!estate.guard().goneFor(Fence.ADMISSION_LAG, bound)) {
             return Progress.UNBINDING;
         }
-        permits.delete(estate.key());
+        permits.delete(key);
         return Progress.DONE;
     }
 
-    private boolean toldToQuorum(EstateRuntime estate) {
+    private static Optional<EpochDocument> epoch(Optional<KeyValue> pair) {
+        return pair.flatMap(p -> QuorumDocuments.read(p.value(), EpochDocument.class));
+    }
+
+    private boolean toldToQuorum(EstateRuntime estate, Optional<KeyValue> pair) {
         EstateKey key = estate.key();
-        QuorumAnswer<Optional<KeyValue>> found = etcd.get(key.epochKey(), estate.patience());
-        if (!(found instanceof QuorumAnswer.Answered<Optional<KeyValue>>(Optional<KeyValue> pair, Revision _))) {
-            return false;
-        }
-        Optional<EpochDocument> epoch = pair.flatMap(p -> QuorumDocuments.read(p.value(), EpochDocument.class));
+        Optional<EpochDocument> epoch = epoch(pair);
         if (pair.isPresent() && epoch.isEmpty()) {
             return false; // Who can't read whose epoch it is can't know that nobody will be promoted.
         }

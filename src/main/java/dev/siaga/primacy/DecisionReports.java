@@ -111,6 +111,14 @@ class DecisionReports {
                 "the policy can't be deleted while the quorum doesn't answer or takes no writes: another city would take over from a primary that is no longer fenced");
     }
 
+    void staysFenced(FailoverPolicy policy) {
+        announcer.warning(
+                policy,
+                "DeletionWaitsForStandby",
+                "the policy can't be deleted yet: another city has been primary since, and without its fence this one would write too."
+                        + " Make its Patroni a standby cluster, or see docs/operations.md#break-glass");
+    }
+
     void forget(EstateKey estate) {
         told.remove(estate);
         events.forget(estate);

@@ -2,6 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
+import dev.siaga.city.PatroniNotes;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
@@ -54,6 +55,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private final EstateRegistry estates;
     private final FailoverActs acts;
     private final Retirement retirement;
+    private final PatroniNotes notes;
     private final QuorumReader reader;
     private final TrafficSlices traffic;
     private final PublicNames names;
@@ -66,6 +68,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             EstateRegistry estates,
             FailoverActs acts,
             Retirement retirement,
+            PatroniNotes notes,
             QuorumReader reader,
             TrafficSlices traffic,
             PublicNames names,
@@ -82,6 +85,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         this.estates = estates;
         this.acts = acts;
         this.retirement = retirement;
+        this.notes = notes;
         this.reader = reader;
         this.traffic = traffic;
         this.names = names;
@@ -234,9 +238,13 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     @Override
     public DeleteControl cleanup(FailoverPolicy policy, Context<FailoverPolicy> context) {
         EstateKey key = EstateKey.of(policy);
-        Progress retired = estates.find(key).map(retirement::advance).orElse(Progress.DONE);
+        Progress retired = estates.find(key)
+                .map(estate -> retirement.advance(estate, () -> notes.promotes(estate.local())))
+                .orElse(Progress.DONE);
         if (retired == Progress.QUORUM_SILENT) {
             reports.cannotRetire(policy);
+        } else if (retired == Progress.SUPERSEDED) {
+            reports.staysFenced(policy);
         }
         if (retired != Progress.DONE) {
             return DeleteControl.noFinalizerRemoval()

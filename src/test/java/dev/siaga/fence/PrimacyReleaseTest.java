@@ -199,17 +199,17 @@ class PrimacyReleaseTest {
     void the_permit_of_an_estate_that_is_given_back_stays_while_the_api_server_may_still_judge_by_it() {
         var retirement = new Retirement(new Quorum(), permits, guard);
 
-        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta));
+        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta, () -> true));
         assertFalse(bound);
         millis += 999;
-        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta));
+        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta, () -> true));
         assertNotNull(inTheApi);
 
         bound = true; // another replica has put it right again
         millis += 1;
-        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta));
+        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta, () -> true));
         millis += 1000;
-        assertEquals(Retirement.Progress.DONE, retirement.advance(jakarta));
+        assertEquals(Retirement.Progress.DONE, retirement.advance(jakarta, () -> true));
 
         assertNull(inTheApi);
     }
