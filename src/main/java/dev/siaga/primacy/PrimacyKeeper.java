@@ -185,10 +185,12 @@ public class PrimacyKeeper {
      * The epoch's record follows the primary: its timeline, its position, and the position a recovery point ago. Whoever suspected the holder is told that it lives, unless
      * its database doesn't.
      */
-    private static EpochRecord advanced(EstateRuntime estate, EpochRecord record, Timing timing) {
+    private static EpochRecord advanced(EstateRuntime estate, EpochRecord last, Timing timing) {
         Optional<Member.Running> primary = estate.evidence()
                 .running(Member.Role.PRIMARY)
-                .filter(p -> OtherDatabase.counts(record, p.systemIdentifier(), p.position()));
+                .filter(p -> OtherDatabase.counts(last, p.systemIdentifier(), p.position()));
+        EpochRecord record =
+                primary.map(p -> OtherDatabase.afterUpgrade(last, p)).orElse(last);
         Lsn position = primary.map(Member.Running::position).orElse(record.position());
         EpochRecord renewed = record.renewed(
                 primary.map(Member.Running::timeline).filter(t -> t > 0).orElse(record.timeline()),

@@ -37,13 +37,15 @@ final class BrokenMember {
 
     /** Beside this city's leader, another city has the data. */
     private static boolean keptElsewhere(Snapshot s, Quorum.Reachable q) {
+        if (!q.holds(s.self())) {
+            return q.holderWrites()
+                    && !OtherDatabase.differsFromHolder(q, s.evidence().systemIdentifier());
+        }
         return q.beacons().values().stream()
                 .filter(b -> !OtherDatabase.differ(s.evidence().systemIdentifier(), b.systemIdentifier()))
-                .anyMatch(b -> q.holds(s.self())
-                        ? b.role() == Beacon.Role.STANDBY
-                                && b.healthy() > 0
-                                && b.permitEpoch() == s.permit().epoch()
-                        : b.role() == Beacon.Role.PRIMARY && q.holds(b.city()));
+                .anyMatch(b -> b.role() == Beacon.Role.STANDBY
+                        && b.healthy() > 0
+                        && b.permitEpoch() == s.permit().epoch());
     }
 
     /** When this city came to the present epoch. The first one began with no move. */

@@ -42,13 +42,16 @@ public final class CandidateRanking {
     /** Why a city's data isn't the estate's, so that no other city may follow it; empty when it is. */
     static Optional<String> stranger(EpochRecord last, Beacon city) {
         if (!sameSystem(last, city)) {
-            return Optional.of("doesn't tell the estate's system identifier");
+            return Optional.of(
+                    city.systemIdentifier().isPresent()
+                            ? "runs another database than the estate's"
+                            : "doesn't tell the estate's system identifier");
         }
         return inLineage(last, city) ? Optional.empty() : Optional.of(unproven(city, last));
     }
 
     static boolean sameSystem(EpochRecord last, Beacon city) {
-        return city.systemIdentifier().filter(last.systemIdentifier()::equals).isPresent();
+        return last.isOf(city.systemIdentifier());
     }
 
     private static boolean inLineage(EpochRecord last, Beacon city) {

@@ -112,6 +112,27 @@ public record EpochRecord(
                 receipts);
     }
 
+    /** The record of a holder that goes on with another database. As in an adoption, no earlier timeline is known. */
+    EpochRecord begunAnew(String system, long on, Lsn at) {
+        var win = new Lineage.Win(epoch, Optional.of(city), on, at, false, Optional.empty());
+        return new EpochRecord(
+                epoch,
+                city,
+                system,
+                on,
+                at,
+                floor,
+                fenceGrace,
+                lease,
+                handover,
+                since,
+                retired,
+                Lineage.UNKNOWN.won(win),
+                down,
+                shortReigns,
+                receipts);
+    }
+
     /** The record with what is known now of who has its commits. */
     public EpochRecord received(Receipts now) {
         return new EpochRecord(
@@ -216,6 +237,11 @@ public record EpochRecord(
     /** The successor of a planned move whose holder has said where it stopped. */
     public Optional<City> heir() {
         return handover.filter(Handover::open).filter(Handover::stopped).map(Handover::to);
+    }
+
+    /** False where the database doesn't tell its system identifier. */
+    boolean isOf(Optional<String> system) {
+        return system.filter(systemIdentifier::equals).isPresent();
     }
 
     /** Whether a log that ends here is a part of the estate's. It is of a city that was permitted, or stood by, under an epoch last. */

@@ -247,12 +247,16 @@ public sealed interface Evidence {
 
     /**
      * The furthest running member. What only a member has that can't become primary would be lost all
-     * the same, so such a one counts only when no other runs.
+     * the same, so such a one counts only when no other runs. One with another database than the leader's doesn't count:
+     * clients and other cities reach the leader's.
      */
     default Optional<Member.Running> furthest() {
+        Optional<Member.Running> leader = leading();
         Member.Running furthest = null;
         for (Member member : members()) {
-            if (member instanceof Member.Running running && (furthest == null || running.isAheadOf(furthest))) {
+            if (member instanceof Member.Running running
+                    && (leader.isEmpty() || leader.get().systemIdentifier().equals(running.systemIdentifier()))
+                    && (furthest == null || running.isAheadOf(furthest))) {
                 furthest = running;
             }
         }

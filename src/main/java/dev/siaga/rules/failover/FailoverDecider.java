@@ -202,7 +202,8 @@ public final class FailoverDecider {
             return new Hold(
                     Reason.UPSTREAM_UNKNOWN, "there is no CityCluster " + h.city() + " to stream from: apply it");
         }
-        return s.evidence().follows(upstream) ? standingBy(s, q, h) : rejoining(s, q, h, upstream);
+        return UpstreamDown.unlessRisked(
+                s, q, h, s.evidence().follows(upstream) ? standingBy(s, q, h) : rejoining(s, q, h, upstream));
     }
 
     /**

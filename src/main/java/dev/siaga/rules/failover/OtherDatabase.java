@@ -20,7 +20,23 @@ public final class OtherDatabase {
 
     /** Whether a database is known to be no substitute. Patroni tells no identifier while it makes one. */
     public static boolean counts(EpochRecord last, Optional<String> system, Lsn position) {
-        return !lacksLog(last, position) || system.equals(Optional.of(last.systemIdentifier()));
+        return last.isOf(system) || position.compareTo(last.floor()) >= 0;
+    }
+
+    static boolean counts(EpochRecord last, Beacon city) {
+        return counts(last, city.systemIdentifier(), city.position());
+    }
+
+    /**
+     * The holder's upgraded database is the estate's from now on. With the old identifier in the record, none of its
+     * clones could take over, and the holder couldn't take its own primacy back.
+     */
+    public static EpochRecord afterUpgrade(EpochRecord last, Member.Running primary) {
+        Optional<String> system = primary.systemIdentifier();
+        return !last.isOf(system) && counts(last, system, primary.position()) && primary.timeline() > 0
+                ? system.map(upgraded -> last.begunAnew(upgraded, primary.timeline(), primary.position()))
+                        .orElse(last)
+                : last;
     }
 
     /** Whether the holder's primary may be a substitute: what writers send there would be lost. */
@@ -35,8 +51,7 @@ public final class OtherDatabase {
                 ? s.evidence().running(Member.Role.PRIMARY).stream()
                         .anyMatch(own -> !counts(last, own.systemIdentifier(), own.position()))
                 : Stream.ofNullable(q.beacons().get(last.city()))
-                        .anyMatch(b ->
-                                b.role() == Beacon.Role.PRIMARY && !counts(last, b.systemIdentifier(), b.position()));
+                        .anyMatch(b -> b.role() == Beacon.Role.PRIMARY && !counts(last, b));
     }
 
     /** It doesn't wait for a successor: no primary is better than this one. */
@@ -133,10 +148,6 @@ public final class OtherDatabase {
     }
 
     private static boolean substitutes(EpochRecord last, Optional<String> system, Lsn position) {
-        return differ(system, Optional.of(last.systemIdentifier())) && lacksLog(last, position);
-    }
-
-    private static boolean lacksLog(EpochRecord last, Lsn position) {
-        return position.compareTo(last.floor()) < 0;
+        return system.isPresent() && !counts(last, system, position);
     }
 }

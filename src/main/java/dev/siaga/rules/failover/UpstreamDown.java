@@ -2,6 +2,7 @@ package dev.siaga.rules.failover;
 
 import dev.siaga.rules.failover.FailoverDecision.Hold;
 import dev.siaga.rules.failover.Quorum.Reachable;
+import dev.siaga.rules.words.City;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -42,11 +43,28 @@ final class UpstreamDown {
 
     static Optional<FailoverDecision> lasts(Snapshot s, Reachable q, EpochRecord last) {
         return s.evidence().receivesNothing() && endangered(s, q, last)
-                ? Optional.of(new Hold(
-                        Reason.UPSTREAM_DOWN,
-                        "waiting until %s runs the estate's database: another one there would cost this city its data"
-                                .formatted(last.city())))
+                ? Optional.of(awaited(Reason.UPSTREAM_DOWN, last.city()))
                 : Optional.empty();
+    }
+
+    /**
+     * Nor does any city turn to such a holder, or give up its data for a clone of it: a fork may be the best copy that
+     * is left. A clone that has begun goes on, because a member that was spared would pass its fork on.
+     */
+    static FailoverDecision unlessRisked(Snapshot s, Reachable q, Quorum.Holder h, FailoverDecision next) {
+        Beacon holder = q.beacons().get(h.city());
+        boolean risks = next instanceof FailoverDecision.Follow
+                || next instanceof FailoverDecision.Reclone && !(s.permit().lastKnown() instanceof Permit.Recloning);
+        boolean unproven = holder != null
+                && q.epoch().filter(last -> !OtherDatabase.counts(last, holder)).isPresent();
+        return risks && unproven && hasData(s) ? awaited(Reason.AWAITING_NEW_PRIMARY, h.city()) : next;
+    }
+
+    private static FailoverDecision awaited(Reason reason, City upstream) {
+        return new Hold(
+                reason,
+                "waiting until %s runs the estate's database: another one there would cost this city its data"
+                        .formatted(upstream));
     }
 
     private static boolean endangered(Snapshot s, Reachable q, EpochRecord last) {
@@ -54,9 +72,7 @@ final class UpstreamDown {
         return s.permit() instanceof Permit.Standby
                 && !last.city().equals(s.self())
                 && last.successor().isEmpty()
-                && (upstream == null
-                        ? q.holder().isEmpty()
-                        : !OtherDatabase.counts(last, upstream.systemIdentifier(), upstream.position()))
+                && (upstream == null ? q.holder().isEmpty() : !OtherDatabase.counts(last, upstream))
                 && hasData(s);
     }
 

@@ -57,6 +57,41 @@ class OtherDatabaseTest {
                 recorded, OtherDatabase.counts(Given.record(1, JAKARTA), Optional.ofNullable(system), new Lsn(at)));
     }
 
+    @ParameterizedTest
+    @CsvSource({OTHER + ", 900, " + OTHER, OTHER + ", 899, " + SYSTEM, ", 1100, " + SYSTEM})
+    void only_an_upgraded_database_becomes_the_estates(String system, long at, String recorded) {
+        assertEquals(
+                recorded,
+                OtherDatabase.afterUpgrade(Given.record(1, JAKARTA), member(Member.Role.PRIMARY, system, at))
+                        .systemIdentifier());
+    }
+
+    @Test
+    void after_an_upgrade_its_clones_may_take_over_and_the_old_database_may_not() {
+        EpochRecord last =
+                OtherDatabase.afterUpgrade(Given.record(3, JAKARTA), member(Member.Role.PRIMARY, OTHER, UPGRADED));
+        Beacon cloned = Returning.at(1, 3, other(SURABAYA, STANDBY, UPGRADED));
+        Beacon old = Returning.at(3, 3, Given.beacon(BANDUNG, STANDBY, 1000));
+
+        assertEquals(
+                List.of(cloned),
+                CandidateRanking.rank(Given.in(JAKARTA).snapshot().estate(), last, List.of(old, cloned)));
+        assertEquals(Optional.of("runs another database than the estate's"), CandidateRanking.stranger(last, old));
+    }
+
+    /** One volume and Patroni's notes were lost, and the empty member was first. */
+    @ParameterizedTest
+    @CsvSource({OTHER + ", StepDown", ", Serve"})
+    void a_replica_with_the_estates_database_does_not_speak_for_an_empty_primary(String system, String action) {
+        var members = List.<Member>of(member(Member.Role.PRIMARY, system, EMPTY), Returning.running(1, 1000));
+        var seen = new Evidence.Observed(NOW, members, Given.primary().settings(), Duration.ZERO);
+
+        Beacon told = CityReport.of(JAKARTA, Given.TIMING, new Permit.Absent(), seen, NOW, 1, Optional.empty());
+
+        assertFalse(OtherDatabase.counts(Given.record(1, JAKARTA), told));
+        assertEquals(action, Given.in(JAKARTA).evidence(seen).decision().action());
+    }
+
     @Test
     void no_city_leads_its_writers_there() {
         for (City city : Given.CITIES) {
@@ -185,8 +220,7 @@ class OtherDatabaseTest {
     }
 
     private static void assertDecides(String expected, Given given) {
-        FailoverDecision decision = given.decision();
-        assertEquals(expected, decision.action() + " " + decision.reason().word(), decision.message());
+        assertEquals(expected, Reinstalled.decided(given), given.decision().message());
     }
 
     private static boolean mayGo(Given given) {
@@ -220,7 +254,7 @@ class OtherDatabaseTest {
     }
 
     private static Beacon other(City city, Beacon.Role role, long at) {
-        return new Beacon(city, role, 2, 2, Optional.of(OTHER), 1, new Lsn(at), 1, GRACE, 0, 1, Optional.empty());
+        return Reinstalled.beacon(city, role, OTHER, at);
     }
 
     private static Member.Running member(Member.Role role, String system, long at) {

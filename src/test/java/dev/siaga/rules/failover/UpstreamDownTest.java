@@ -5,6 +5,8 @@ import static dev.siaga.rules.failover.Given.GRACE;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.NOW;
 import static dev.siaga.rules.failover.Given.SURABAYA;
+import static dev.siaga.rules.failover.Reinstalled.beacon;
+import static dev.siaga.rules.failover.Reinstalled.decided;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
@@ -17,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Bandung's stream from Jakarta has ended. The estate's log ended at 900 a recovery point ago. */
 class UpstreamDownTest {
     private static final String LETS_GO = "StopReceiving UpstreamDown";
-    private static final Beacon DOWN = jakarta(Beacon.Role.UNKNOWN, null, 0);
+    private static final Beacon DOWN = beacon(JAKARTA, Beacon.Role.UNKNOWN, null, 0);
 
     @ParameterizedTest
     @CsvSource({
@@ -30,7 +32,7 @@ class UpstreamDownTest {
     })
     void a_city_connects_only_to_a_database_that_a_beacon_has_shown(
             Beacon.Role role, String system, long at, String connected, String afterwards) {
-        Given given = cut().beacon(jakarta(role, system, at));
+        Given given = cut().beacon(beacon(JAKARTA, role, system, at));
 
         assertEquals(connected, decided(given));
         assertEquals(afterwards, decided(given.evidence(SynchronousGiven.receivingNothing())));
@@ -54,7 +56,7 @@ class UpstreamDownTest {
                 List.of(new Member.Empty("a")),
                 SynchronousGiven.receivingNothing().settings(),
                 Duration.ZERO));
-        assertEquals("Follow Rejoining", decided(given.beacon(jakarta(Beacon.Role.PRIMARY, "74", 50))));
+        assertEquals("Follow Rejoining", decided(given.beacon(beacon(JAKARTA, Beacon.Role.PRIMARY, "74", 50))));
     }
 
     @Test
@@ -78,6 +80,27 @@ class UpstreamDownTest {
         assertEquals("Hold Following", decided(cut().beacon(DOWN).handover(BANDUNG, Duration.ZERO)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, Follow Rejoining", "2, Reclone Forked"})
+    void an_old_primary_neither_follows_an_empty_database_nor_gives_its_fork_up_for_it(long timeline, String usually) {
+        Given returning = Returning.returning(Returning.running(timeline, 1500));
+        assertEquals(usually, decided(returning));
+
+        for (String system : new String[] {"74", null}) {
+            returning.beacon(beacon(BANDUNG, Beacon.Role.PRIMARY, system, 50));
+            assertEquals("Hold AwaitingNewPrimary", decided(returning));
+        }
+    }
+
+    @Test
+    void a_clone_that_has_begun_goes_on() {
+        Given given = Returning.following(Returning.running(2, 1500))
+                .permit(new Permit.Recloning(2, NOW))
+                .beacon(beacon(BANDUNG, Beacon.Role.UNKNOWN, null, 0));
+
+        assertEquals("Reclone Forked", decided(given));
+    }
+
     private static Given cut() {
         return Given.in(BANDUNG).evidence(Given.led(1000, 1000));
     }
@@ -85,15 +108,5 @@ class UpstreamDownTest {
     private static Evidence with(Member member) {
         return new Evidence.Observed(
                 NOW, List.of(member), Given.standbyOf(JAKARTA).settings(), Duration.ZERO);
-    }
-
-    private static Beacon jakarta(Beacon.Role role, String system, long at) {
-        return new Beacon(
-                JAKARTA, role, 2, 2, Optional.ofNullable(system), 1, new Lsn(at), 1, GRACE, 0, 1, Optional.empty());
-    }
-
-    private static String decided(Given given) {
-        FailoverDecision decision = given.decision();
-        return decision.action() + " " + decision.reason().word();
     }
 }
