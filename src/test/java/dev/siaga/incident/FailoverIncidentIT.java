@@ -175,7 +175,8 @@ class FailoverIncidentIT {
     @Test
     void a_failover_that_would_lose_too_much_asks_a_human_until_somebody_takes_over() {
         quorum().put(sample.key().epochKey(), sample.epoch(2, "surabaya"));
-        String behind = sample.beacon("bandung", "STANDBY").replace("\"position\":100", "\"position\":50");
+        String behind =
+                sample.beacon("bandung", "STANDBY").replace("\"position\":100", "\"position\":50,\"permitEpoch\":2");
 
         await().ignoreExceptions().atMost(SOON).untilAsserted(() -> {
             quorum().put(sample.key().beaconKey("bandung"), behind); // A city that lives goes on speaking.

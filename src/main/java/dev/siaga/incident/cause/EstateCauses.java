@@ -163,7 +163,7 @@ final class EstateCauses {
                         estate,
                         seen,
                         "Nobody takes over %s: a human must decide".formatted(estate.policy()),
-                        decision.message() + ". No city accepts writes meanwhile",
+                        decision.message() + ". No city is known to accept writes meanwhile",
                         Severity.SEV1));
         };
     }

@@ -4,10 +4,9 @@ import dev.siaga.rules.failover.FailoverDecision.Contend;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
 import dev.siaga.rules.words.City;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * The first epoch of an estate, the first after its policy was deleted and made again, and the first after the quorum's data was lost. Primacy
+ * The first epoch of an estate, the first after it was {@link Unguarded}, and the first after the quorum's data was lost. Primacy
  * goes to the city that already is primary, never to another: with an empty quorum nobody knows what a promotion would cost.
  */
 final class Adoption {
@@ -42,36 +41,34 @@ final class Adoption {
                     "the quorum lost data: waiting for %s, which may have held a later epoch than %d"
                             .formatted(missing, highest));
         }
-        boolean mine = s.highestEpoch() == highest
-                && s.lastHolder().filter(s.self()::equals).isPresent();
-        Optional<String> other = mine ? OtherDatabase.notAdopted(q, s.self()) : Optional.empty();
-        if (other.isPresent()) {
-            return new Hold(Reason.QUORUM_WIPED, "the quorum lost data; " + other.get());
+        if (s.highestEpoch() != highest
+                || s.lastHolder().filter(s.self()::equals).isEmpty()) {
+            return new Hold(
+                    Reason.QUORUM_WIPED,
+                    "the quorum lost data: only the city that held epoch %d may go on".formatted(highest));
         }
-        return mine
-                ? new Contend(
+        return OtherDatabase.notAdopted(q, s.self())
+                .<FailoverDecision>map(why -> new Hold(Reason.QUORUM_WIPED, "the quorum lost data; " + why))
+                .orElseGet(() -> new Contend(
                         highest + 1,
                         Reason.QUORUM_WIPED,
-                        "the quorum lost data; this city held the highest epoch, %d, and goes on".formatted(highest))
-                : new Hold(
-                        Reason.QUORUM_WIPED,
-                        "the quorum lost data: only the city that held epoch %d may go on".formatted(highest));
+                        "the quorum lost data; this city held the highest epoch, %d, and goes on".formatted(highest)));
     }
 
     /** The primary of an estate that isn't guarded, not yet or no more, writes without anybody's leave. */
     static boolean wasGuarded(Snapshot s, Quorum.Reachable q) {
         long recorded = q.epoch().map(EpochRecord::epoch).orElse(0L);
         return knownEpoch(s, q) > recorded
-                || q.epoch().filter(last -> !last.retired()).isPresent();
+                || q.epoch().filter(last -> !Unguarded.since(last, s, q)).isPresent();
     }
 
     /**
-     * Whether the estate's database has no primary that anybody knows of, since the last holder's policy was deleted.
-     * Its namespace may have gone with it, and no other city takes over from a primary without a fence.
+     * Whether the estate's database has no primary that anybody knows of, since the last holder's policy is gone.
+     * Its namespace or its cluster may have gone with it, and no other city takes over from a primary without a fence.
      */
-    static boolean orphaned(Quorum.Reachable q) {
+    static boolean orphaned(Snapshot s, Quorum.Reachable q) {
         return q.holder().isEmpty()
-                && q.epoch().filter(EpochRecord::retired).isPresent()
+                && q.epoch().filter(last -> Unguarded.since(last, s, q)).isPresent()
                 && q.beacons().values().stream().anyMatch(b -> b.role() == Beacon.Role.STANDBY)
                 && q.beacons().values().stream().allMatch(b -> switch (b.role()) {
                     case PRIMARY -> OtherDatabase.notAdopted(q, b.city()).isPresent();
@@ -97,7 +94,7 @@ final class Adoption {
         if (!missing.isEmpty()) {
             return new Hold(
                     Reason.ADOPTION_AWAITS_CITIES,
-                    orphaned(q)
+                    orphaned(s, q)
                             ? "the policy was deleted in %s, and no city streams from there: apply it there again, or promote another city by hand if that database is gone"
                                     .formatted(q.epoch().orElseThrow().city())
                             : "the estate is not guarded yet: waiting for the operators of " + missing);

@@ -82,7 +82,7 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
             one.add(primaries + " each run a primary");
         } else if (primaries.isEmpty() && Adoption.missing(s, q).isEmpty()) {
             one.add("no city is seen to run a primary");
-        } else if (Adoption.orphaned(q)) {
+        } else if (Adoption.orphaned(s, q)) {
             one.add("no city is seen to run a primary of the estate's database");
         }
         two.add("the estate is not guarded yet: no other city would take over");

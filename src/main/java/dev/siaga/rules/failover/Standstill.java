@@ -31,7 +31,7 @@ public enum Standstill {
         if (seen.estate().dryRun() || quorum.holder().isPresent()) {
             return NOTHING;
         }
-        return Adoption.orphaned(quorum) ? WRITES : GUARD;
+        return Adoption.orphaned(seen, quorum) ? WRITES : GUARD;
     }
 
     private static boolean nobodyWrites(Snapshot seen, Quorum.Reachable quorum) {

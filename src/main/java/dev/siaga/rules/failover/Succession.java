@@ -17,7 +17,7 @@ final class Succession {
             return Adoption.afterSetBack();
         }
         return q.epoch()
-                .filter(last -> !last.retired() && last.epoch() >= Adoption.knownEpoch(s, q))
+                .filter(last -> !Unguarded.since(last, s, q) && last.epoch() >= Adoption.knownEpoch(s, q))
                 .map(last -> next(s, q, last))
                 .orElseGet(() -> Adoption.decide(s, q));
     }

@@ -42,6 +42,10 @@ class EstateCausesTest {
     private final EstateRuntime served = heard(Map.of("holder", holder(BANDUNG, 4), "epoch", epoch(BANDUNG, 4)));
     private final EstateRuntime vacant = heard(Map.of("epoch", epoch(BANDUNG, 4)));
 
+    EstateCausesTest() {
+        vacant.permitSeen(new Permit.Standby(4));
+    }
+
     @Test
     void an_estate_that_is_served_has_none() {
         assertEquals(Optional.empty(), EstateCauses.quorum(KEY, seen(served)));
