@@ -133,7 +133,16 @@ public final class Lab implements AutoCloseable {
 
     /** What the operators of all cities have logged so far that holds a text. */
     public List<String> linesOfSiaga(String text) {
-        return Command.attempt(List.of("grep", "-rhF", "--include=*-operator.log", "--", text, logs().toString()))
+        return lines("*-operator.log", text);
+    }
+
+    /** The same of a Pod's Patroni. */
+    public List<String> linesOfPatroni(String pod, String text) {
+        return lines("*-" + pod + "-patroni.log", text);
+    }
+
+    private List<String> lines(String files, String text) {
+        return Command.attempt(List.of("grep", "-rhF", "--include=" + files, "--", text, logs().toString()))
                 .output()
                 .lines()
                 .toList();

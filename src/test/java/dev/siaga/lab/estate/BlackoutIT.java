@@ -8,24 +8,17 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All cities lose power, and two come back first. */
 @Tag("slow")
-class BlackoutIT extends FaultScenario {
+class BlackoutIT extends WaitingCommitsScenario {
     /** Two cities start Kubernetes, their Pods and the databases at once. */
     private static final Duration TO_START = PATIENCE.multipliedBy(2);
 
     private static final Duration RPO = Duration.ofSeconds(10);
-
-    /** The next class may have the same estate. */
-    @AfterAll
-    void commits_wait_no_more() {
-        running().commitsWait(false);
-    }
 
     @Test
     @Order(1)

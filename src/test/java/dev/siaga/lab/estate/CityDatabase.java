@@ -1,14 +1,36 @@
 package dev.siaga.lab.estate;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
+import dev.siaga.lab.Command;
 import dev.siaga.lab.Lab;
+import dev.siaga.lab.maker.Maker;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** One city's Patroni cluster, as an administrator or a GitOps tool removes and installs it. */
 record CityDatabase(RunningEstate running, City city) {
+    /**
+     * Takes the primary's data folder, then those of all members: the first one gets the result. The lab has one version of PostgreSQL. An upgrade to
+     * the same one gives a new identifier and timeline too.
+     */
+    private static final String UPGRADE = """
+            set -eu
+            bin=/usr/lib/postgresql/15/bin
+            as='setpriv --reuid=postgres --regid=postgres --clear-groups'
+            work=$(mktemp -d)
+            trap 'rm -rf "$work"' EXIT
+            cp -a "$1" "$work/old" && chown postgres "$work" && cd "$work"
+            : >old/postgresql.conf
+            $as $bin/initdb -N -k -A trust -E UTF8 --locale=C.UTF-8 -D new
+            $as $bin/pg_upgrade -N -b $bin -B $bin -d old -D new
+            rm -rf "$@"
+            cp -a new "$2"
+            """;
+
     /** Returns when its Pods, their data and Patroni's own notes are gone. */
     void remove() {
         kubectl("delete", "statefulset", "orders-db-" + city, "--cascade=foreground");
@@ -24,9 +46,77 @@ record CityDatabase(RunningEstate running, City city) {
         lab.applyManifests(city.name(), manifests.toArray(Path[]::new));
     }
 
+    void restart() {
+        kubectl("delete", "pods", "--selector=cluster-name=orders-db");
+    }
+
+    /** Stops all members, and starts them again with what pg_upgrade has made of the primary's data. */
+    void upgrade() {
+        var primary = running.estate().awaitPrimary();
+        var upgrade = Stream.concat(
+                        Stream.of("sh", "-c", UPGRADE, "upgrade"),
+                        Stream.concat(Stream.of(primary), running.estate().members(city).stream())
+                                .map(member ->
+                                        Divergence.dataFolder(running, member).toString()))
+                .toList();
+        String members = "statefulset/orders-db-" + city;
+        kubectl("scale", members, "--replicas=0");
+        kubectl("wait", "--for=delete", "pods", "--selector=cluster-name=orders-db", "--timeout=2m");
+        var outcome = Command.attempt(upgrade);
+        assertEquals(0, outcome.exitCode(), outcome.output());
+        kubectl("annotate", "endpoints,configmaps", "--selector=cluster-name=orders-db", "initialize-", "history-");
+        kubectl("scale", members, "--replicas=1"); // an empty member could be first, and make a new database
+        running.until(
+                "the upgraded database to be primary",
+                FaultScenario.PATIENCE,
+                () -> running.estate().role(city).equals("primary"));
+        kubectl("scale", members, "--replicas=2");
+    }
+
+    /** Promotes another city with Patroni alone, and turns the third to it. Answers which one was promoted. */
+    City passOnByHand() throws Exception {
+        List<City> others = running.lab().others(city);
+        City next = others.getFirst();
+        standBy(next, "null");
+        new CityDatabase(running, others.getLast()).followByHand(next);
+        return next;
+    }
+
+    void followByHand(City primary) throws Exception {
+        standBy(city, "{\"host\": \"%s\", \"port\": 5432}".formatted(Maker.streamIp(primary)));
+    }
+
+    private void standBy(City other, String cluster) throws Exception {
+        var answer = PatroniRest.configure(
+                running.estate().members(other).getFirst(), "{\"standby_cluster\": %s}".formatted(cluster));
+        assertEquals(200, answer.statusCode(), answer.body());
+    }
+
     /** Its FailoverPolicy goes, and the fence with it. */
     void letGo() {
         kubectl("delete", "failoverpolicy", "orders", "--ignore-not-found");
+    }
+
+    /** The same, where that can't end at once. */
+    void askToLetGo() {
+        kubectl("delete", "failoverpolicy", "orders", "--wait=false");
+    }
+
+    /** The same in all cities, this one first. */
+    void letGoEverywhere() {
+        letGo();
+        running.lab().others(city).forEach(other -> new CityDatabase(running, other).letGo());
+    }
+
+    /** Without an operator, as docs/operations.md says. The quorum learns nothing of it. */
+    void removeFence() {
+        for (String part : List.of(
+                "validatingadmissionpolicybinding/siaga-primacy.orders.orders",
+                "lease/orders-primacy",
+                "failoverpolicy/orders")) {
+            kubectl("patch", part, "--type=merge", "--patch={\"metadata\":{\"finalizers\":null}}");
+            kubectl("delete", part);
+        }
     }
 
     private void kubectl(String... words) {

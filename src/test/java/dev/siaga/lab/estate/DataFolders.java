@@ -34,6 +34,13 @@ record DataFolders(RunningEstate running, Map<String, FileTime> made) {
                 .collect(Collectors.toSet());
     }
 
+    Set<String> podsOf(List<City> cities) {
+        return cities.stream()
+                .flatMap(city -> running.estate().members(city).stream())
+                .map(DatabaseMember::pod)
+                .collect(Collectors.toSet());
+    }
+
     private static FileTime made(Path folder) {
         try {
             return Files.readAttributes(folder, BasicFileAttributes.class).creationTime();

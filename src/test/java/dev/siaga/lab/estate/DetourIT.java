@@ -6,20 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.lab.City;
 import java.sql.SQLException;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cities that connect while the load balancer of the primary city is late, and so stream from a replica there. */
 @Tag("slow")
-class DetourIT extends FaultScenario {
-    /** The next class may have the same estate. */
-    @AfterAll
-    void commits_wait_no_more() {
-        running().commitsWait(false);
-    }
-
+class DetourIT extends WaitingCommitsScenario {
     @Test
     @Order(1)
     @Fault("detour")

@@ -9,13 +9,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From a city whose operator is away, a second standby streams under the name of the third city's leader. */
 @Tag("slow")
-class NamesakeIT extends FaultScenario {
+class NamesakeIT extends WaitingCommitsScenario {
     private static final String RECEIVE = """
             d=$(mktemp -d); PGPASSWORD=lab-replication pg_receivewal --synchronous --no-loop -D "$d" \
             -d 'host=%s user=replicator application_name=%s' </dev/null >/tmp/namesake.log 2>&1 &""";
@@ -26,12 +25,6 @@ class NamesakeIT extends FaultScenario {
             AND pid NOT IN (SELECT active_pid FROM pg_replication_slots WHERE active)""";
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(20);
-
-    /** The next class may have the same estate. */
-    @AfterAll
-    void commits_wait_no_more() {
-        running().commitsWait(false);
-    }
 
     @Test
     @Fault("synchronous-namesake")

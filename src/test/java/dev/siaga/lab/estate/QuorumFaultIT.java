@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.lab.City;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,8 +80,7 @@ class QuorumFaultIT extends FaultScenario {
     @Order(4)
     @Fault("policy-removed")
     void an_estate_whose_policy_is_deleted_works_unguarded_until_it_is_applied_again() {
-        delete(old());
-        others().forEach(this::delete);
+        new CityDatabase(running(), old()).letGoEverywhere();
         City.ALL.forEach(this::assertUnguarded);
         lab().operator(old().name()).kill();
 
@@ -103,6 +101,27 @@ class QuorumFaultIT extends FaultScenario {
 
     @Test
     @Order(5)
+    @Fault("let-go-when-superseded")
+    void an_old_primary_whose_policy_is_deleted_stays_fenced_until_it_follows() throws Exception {
+        var superseded = new CityDatabase(running(), old());
+        faultBegins();
+        lab().cutOff(old().name());
+        City next = takenOver("let-go-when-superseded");
+        superseded.askToLetGo();
+
+        lab().healAll();
+
+        running().until("the deletion to wait", PATIENCE, () -> announces(old(), "DeletionWaitsForStandby"));
+        RunningEstate.last(Duration.ofSeconds(10)); // without a fence Patroni promotes in two loops
+        superseded.followByHand(next);
+        superseded.letGo();
+        OperatorInstall.applyEstate(lab(), old());
+        assertEquals(next, running().settle());
+        assertEquals(1, moves());
+    }
+
+    @Test
+    @Order(6)
     @Fault("quorum-member-replaced")
     void a_quorum_member_that_lost_its_data_is_replaced_and_counts_again() {
         var lost = old().name();
@@ -122,7 +141,7 @@ class QuorumFaultIT extends FaultScenario {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     @Fault("quorum-restored")
     void a_quorum_set_back_to_an_old_snapshot_promotes_nobody_and_the_last_holder_goes_on() {
         var snapshot = lab().quorum().snapshot(old().name());
@@ -213,16 +232,6 @@ class QuorumFaultIT extends FaultScenario {
 
     private static long micros(Instant instant) {
         return dev.siaga.lab.client.MachineClock.micros(instant);
-    }
-
-    private void delete(City city) {
-        var policy = lab().city(city.name())
-                .client()
-                .resources(FailoverPolicy.class)
-                .inNamespace(Estate.NAMESPACE)
-                .withName("orders");
-        policy.delete();
-        running().until("the policy to be gone in " + city, PATIENCE, () -> policy.get() == null);
     }
 
     private void assertUnguarded(City city) {

@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.siaga.lab.City;
-import dev.siaga.lab.maker.Maker;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,11 +48,7 @@ class ReinstallIT extends FaultScenario {
         lost.remove();
         lost.install(old());
         awaitDecision(List.of(old()), "Paused");
-        running()
-                .until(
-                        "the empty database to be primary",
-                        PATIENCE,
-                        () -> running().estate().role(old()).equals("primary"));
+        awaitEmptyPrimary(old());
         RunningEstate.last(PATRONI_LOOPS);
         awaitDecision(others(), "UpstreamDown");
 
@@ -87,7 +82,8 @@ class ReinstallIT extends FaultScenario {
             assertEquals(List.of(), running().estate().led(city, "orders-rw"), "writers of " + city);
         }
         lost.remove();
-        var next = promoteByHand();
+        lost.letGoEverywhere();
+        var next = lost.passOnByHand();
         lost.install(next);
         City.ALL.forEach(city -> OperatorInstall.applyEstate(lab(), city));
         judge("reinstalled-with-policy", next, data);
@@ -115,6 +111,45 @@ class ReinstallIT extends FaultScenario {
         assertEquals(Set.of(), data.clonedSince());
     }
 
+    /** Siaga can't act: only guard-rewind.sh keeps the data. Patroni rewinds only from an earlier timeline. */
+    @Test
+    @Order(6)
+    @Fault("unguarded-reinstalled")
+    void the_other_cities_keep_their_data_without_siaga() throws Exception {
+        City primary = others().getFirst();
+        running().bringPrimary(primary, PATIENCE);
+        List<City> standbys = RunningEstate.except(primary);
+        var data = DataFolders.of(running());
+        Set<String> members = data.podsOf(standbys);
+        var lost = new CityDatabase(running(), primary);
+        lost.letGoEverywhere();
+
+        lost.remove();
+        var removed = Instant.now();
+        lost.install(primary);
+        awaitEmptyPrimary(primary);
+        standbys.forEach(
+                city -> new CityDatabase(running(), city).restart()); // then Patroni certainly compares timelines
+
+        running()
+                .until(
+                        "each member to refuse the rewind",
+                        PATIENCE,
+                        () -> members.stream()
+                                .noneMatch(pod -> lab().linesOfPatroni(pod, "guard-rewind: no rewind")
+                                        .isEmpty()));
+        RunningEstate.last(PATRONI_LOOPS);
+        lost.remove();
+        var next = lost.passOnByHand();
+        lost.install(next);
+        City.ALL.forEach(city -> OperatorInstall.applyEstate(lab(), city));
+        awaitRepaired("unguarded-reinstalled", next, data, primary);
+        // Without a policy nothing keeps writers from the empty database.
+        assertEquals(
+                List.of(),
+                lost().stream().filter(row -> row.doneBefore(removed)).toList());
+    }
+
     private void takesOver(String scenario) throws SQLException {
         patchPolicy("{\"databaseDownAfter\": \"10m\"}");
         var data = DataFolders.of(running());
@@ -138,14 +173,12 @@ class ReinstallIT extends FaultScenario {
         assertNull(status(next).orElseThrow().history().getFirst().lostBytes(), "nobody can know what was lost");
     }
 
-    private City promoteByHand() throws Exception {
-        City.ALL.forEach(city -> new CityDatabase(running(), city).letGo());
-        City next = others().getFirst();
-        configure(next, "{\"standby_cluster\": null}");
-        configure(
-                others().getLast(),
-                "{\"standby_cluster\": {\"host\": \"%s\", \"port\": 5432}}".formatted(Maker.streamIp(next)));
-        return next;
+    private void awaitEmptyPrimary(City city) {
+        running()
+                .until(
+                        "the empty database to be primary",
+                        PATIENCE,
+                        () -> running().estate().role(city).equals("primary"));
     }
 
     private void awaitDecision(List<City> cities, String reason) {
@@ -164,18 +197,16 @@ class ReinstallIT extends FaultScenario {
     }
 
     private void judge(String scenario, City primary, DataFolders before) throws SQLException {
+        awaitRepaired(scenario, primary, before, old());
+        assertEquals(List.of(), lost());
+    }
+
+    private void awaitRepaired(String scenario, City primary, DataFolders before, City reinstalled) {
         running().awaitWhole(primary, PATIENCE);
         running().awaitWrites(City.ALL, PATIENCE);
         running().awaitSameRows(PATIENCE);
         tell(scenario);
-        assertEquals(List.of(), lost());
-        assertEquals(pods(old()), before.clonedSince());
-        assertFalse(decides(old(), REASON));
-    }
-
-    private Set<String> pods(City city) {
-        return running().estate().members(city).stream()
-                .map(DatabaseMember::pod)
-                .collect(Collectors.toSet());
+        assertEquals(before.podsOf(List.of(reinstalled)), before.clonedSince());
+        assertFalse(decides(reinstalled, REASON));
     }
 }

@@ -12,26 +12,18 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members and cities that are so far behind that nobody keeps the log they need. */
 @Tag("slow")
-class RemovedWalIT extends FaultScenario {
+class RemovedWalIT extends WaitingCommitsScenario {
     /** Siaga waits for the lab's {@code rto} of a minute, and two cities are cloned one after the other. */
     private static final Duration TO_CLONE = PATIENCE.multipliedBy(2);
 
     /** Two more of Siaga's looks at such members. */
     private static final Duration TWO_LOOKS = Duration.ofSeconds(30);
-
-    /** The next class may have the same estate. */
-    @AfterAll
-    void commits_wait_no_more() {
-        running().commitsWait(false);
-    }
 
     @Test
     @Order(1)
@@ -92,7 +84,7 @@ class RemovedWalIT extends FaultScenario {
         running().awaitWhole(next, TO_CLONE);
         running().awaitSameRows(PATIENCE);
         tell("wal-removed-old-primary");
-        assertEquals(pods(List.of(old())), data.clonedSince());
+        assertEquals(data.podsOf(List.of(old())), data.clonedSince());
         assertTrue(announces(old(), "WalRemoved"), "it told why");
     }
 
@@ -105,7 +97,7 @@ class RemovedWalIT extends FaultScenario {
 
         leaveBehind(ofCity(others().getFirst()), ofCity(others().getLast()));
 
-        judge("wal-removed-cities", data, pods(others()));
+        judge("wal-removed-cities", data, data.podsOf(others()));
         for (City city : others()) {
             assertTrue(announces(city, "WalRemoved"), city + " told why");
             assertFalse(announces(city, "Forked"), city + " had no fork");
@@ -129,13 +121,6 @@ class RemovedWalIT extends FaultScenario {
         assertEquals(cloned, before.clonedSince());
         assertNothingMoved();
         assertEquals(List.of(), lost());
-    }
-
-    private Set<String> pods(List<City> cities) {
-        return cities.stream()
-                .flatMap(city -> running().estate().members(city).stream())
-                .map(DatabaseMember::pod)
-                .collect(Collectors.toSet());
     }
 
     private boolean weak(City city, String words) {

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -15,17 +14,11 @@ import org.junit.jupiter.api.Test;
 
 /** Where commits wait for other cities, these take over without waiting for the old primary's end, and no acknowledged row is lost. */
 @Tag("slow")
-class SynchronousIT extends FaultScenario {
+class SynchronousIT extends WaitingCommitsScenario {
     @BeforeEach
     void commits_wait() {
         patchPolicy("{\"lease\": {\"renewEvery\": \"1s\"}}");
         running().commitsWait(true);
-    }
-
-    /** The next class may have the same estate. */
-    @AfterAll
-    void commits_wait_no_more() {
-        running().commitsWait(false);
     }
 
     @Test
