@@ -44,16 +44,16 @@ public class PatroniNotes {
 
     /** Patroni's configuration as it stands there; empty while there is none. */
     Optional<byte[]> configuration(LocalCity city) {
-        return kept(city)
-                .map(object -> object.getMetadata().getAnnotations().get(CONFIG))
-                .map(text -> text.getBytes(StandardCharsets.UTF_8));
+        return configText(city).map(text -> text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Optional<String> configText(LocalCity city) {
+        return kept(city).map(object -> object.getMetadata().getAnnotations().get(CONFIG));
     }
 
     /** Whom the city follows by that configuration. */
     Optional<StandbyCluster> following(LocalCity city) {
-        return configuration(city)
-                .map(text -> new String(text, StandardCharsets.UTF_8))
-                .flatMap(text -> PatroniConfig.of(text).standbyCluster());
+        return configText(city).flatMap(text -> PatroniConfig.of(text).standbyCluster());
     }
 
     /**
@@ -125,17 +125,12 @@ public class PatroniNotes {
 
     /** Whether the configuration makes it a standby cluster. Patroni's REST API may answer for one that it read before somebody changed it. */
     public boolean standBy(LocalCity city) {
-        return kept(city)
-                .map(object -> object.getMetadata().getAnnotations().get(CONFIG))
-                .filter(PatroniNotes::standsBy)
-                .isPresent();
+        return configText(city).filter(PatroniNotes::standsBy).isPresent();
     }
 
     /** Whether there is a configuration, and Patroni promotes a member by it. */
     public boolean promotes(LocalCity city) {
-        return configuration(city)
-                .filter(text -> !standsBy(new String(text, StandardCharsets.UTF_8)))
-                .isPresent();
+        return configText(city).filter(text -> !standsBy(text)).isPresent();
     }
 
     private static boolean standsBy(String config) {

@@ -54,18 +54,15 @@ public class Retirement {
         estate.stop();
         EstateKey key = estate.key();
         QuorumAnswer<Optional<KeyValue>> found = etcd.get(key.epochKey(), estate.patience());
-        if (!(found instanceof QuorumAnswer.Answered<Optional<KeyValue>>(Optional<KeyValue> pair, Revision _))
-                || !toldToQuorum(estate, pair)) {
+        if (!(found instanceof QuorumAnswer.Answered<Optional<KeyValue>>(Optional<KeyValue> pair, Revision _))) {
             return Progress.QUORUM_SILENT;
         }
-        boolean another = epoch(pair)
-                .filter(last -> !last.city().equals(estate.self().name()))
-                .isPresent();
-        Permits.Stored stored = permits.read(key);
-        if (another && stored.permit() instanceof Permit.Primary ended && promotes.getAsBoolean()) {
-            if (!ended.closed()) {
-                permits.seal(estate, stored); // only then the API server lets a human make this city a standby
-            }
+        Optional<EpochDocument> epoch = pair.flatMap(p -> QuorumDocuments.read(p.value(), EpochDocument.class));
+        if (!toldToQuorum(estate, pair, epoch)) {
+            return Progress.QUORUM_SILENT;
+        }
+        if (epoch.filter(last -> !last.city().equals(estate.self().name())).isPresent()
+                && staysFenced(estate, promotes)) {
             return Progress.SUPERSEDED;
         }
         boolean bound = guard.remove(estate);
@@ -76,13 +73,20 @@ public class Retirement {
         return Progress.DONE;
     }
 
-    private static Optional<EpochDocument> epoch(Optional<KeyValue> pair) {
-        return pair.flatMap(p -> QuorumDocuments.read(p.value(), EpochDocument.class));
+    /** Seals the permit of an old primary: only then the API server lets a human make this city a standby. */
+    private boolean staysFenced(EstateRuntime estate, BooleanSupplier promotes) {
+        Permits.Stored stored = permits.read(estate.key());
+        if (!(stored.permit() instanceof Permit.Primary ended) || !promotes.getAsBoolean()) {
+            return false;
+        }
+        if (!ended.closed()) {
+            permits.seal(estate, stored);
+        }
+        return true;
     }
 
-    private boolean toldToQuorum(EstateRuntime estate, Optional<KeyValue> pair) {
+    private boolean toldToQuorum(EstateRuntime estate, Optional<KeyValue> pair, Optional<EpochDocument> epoch) {
         EstateKey key = estate.key();
-        Optional<EpochDocument> epoch = epoch(pair);
         if (pair.isPresent() && epoch.isEmpty()) {
             return false; // Who can't read whose epoch it is can't know that nobody will be promoted.
         }

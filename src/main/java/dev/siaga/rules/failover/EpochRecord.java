@@ -94,10 +94,21 @@ public record EpochRecord(
     /** The record as the living primary renews it. */
     public EpochRecord renewed(
             long newTimeline, Lsn newPosition, Lsn newFloor, Duration newGrace, Duration newLease, Lineage newLineage) {
+        return of(systemIdentifier, newTimeline, newPosition, newFloor, newGrace, newLease, newLineage);
+    }
+
+    private EpochRecord of(
+            String system,
+            long newTimeline,
+            Lsn newPosition,
+            Lsn newFloor,
+            Duration newGrace,
+            Duration newLease,
+            Lineage newLineage) {
         return new EpochRecord(
                 epoch,
                 city,
-                systemIdentifier,
+                system,
                 newTimeline,
                 newPosition,
                 newFloor,
@@ -115,22 +126,7 @@ public record EpochRecord(
     /** The record of a holder that goes on with another database. As in an adoption, no earlier timeline is known. */
     EpochRecord begunAnew(String system, long on, Lsn at) {
         var win = new Lineage.Win(epoch, Optional.of(city), on, at, false, Optional.empty());
-        return new EpochRecord(
-                epoch,
-                city,
-                system,
-                on,
-                at,
-                floor,
-                fenceGrace,
-                lease,
-                handover,
-                since,
-                retired,
-                Lineage.UNKNOWN.won(win),
-                down,
-                shortReigns,
-                receipts);
+        return of(system, on, at, floor, fenceGrace, lease, Lineage.UNKNOWN.won(win));
     }
 
     /** The record with what is known now of who has its commits. */
