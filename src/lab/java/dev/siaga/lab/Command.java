@@ -20,7 +20,7 @@ public final class Command {
         return run(command.split(" "));
     }
 
-    static String run(List<String> command) {
+    public static String run(List<String> command) {
         var outcome = attempt(command);
         if (outcome.exitCode() != 0) {
             throw new IllegalStateException(

@@ -68,8 +68,6 @@ class GuardRewindIT {
     }
 
     private static List<String> run(String then) {
-        Command.Outcome outcome = Command.attempt(List.of("sh", "-c", GIVEN + then));
-        assertEquals(0, outcome.exitCode(), outcome.output());
-        return outcome.output().lines().toList();
+        return Command.run(List.of("sh", "-c", GIVEN + then)).lines().toList();
     }
 }

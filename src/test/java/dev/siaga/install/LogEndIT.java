@@ -1,7 +1,6 @@
 package dev.siaga.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.Command;
 import java.util.List;
@@ -52,8 +51,6 @@ class LogEndIT {
     }
 
     private static List<String> run(String then) {
-        Command.Outcome outcome = Command.attempt(List.of("sh", "-c", GIVEN + then));
-        assertTrue(outcome.exitCode() == 0, outcome.output());
-        return outcome.output().lines().toList();
+        return Command.run(List.of("sh", "-c", GIVEN + then)).lines().toList();
     }
 }

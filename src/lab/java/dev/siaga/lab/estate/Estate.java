@@ -8,6 +8,8 @@ import dev.siaga.lab.Template;
 import dev.siaga.lab.maker.Maker;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -122,6 +124,15 @@ public final class Estate extends Databases {
                         .withName(service)
                         .get())
                 .map(found -> found.getSpec().getClusterIP());
+    }
+
+    /** Changes the configuration of a city's Patroni, and answers with the whole of it. */
+    String configure(City city, String change) throws IOException, InterruptedException {
+        var answer = PatroniRest.configure(members(city).getFirst(), change);
+        if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
+            throw new AssertionError("Patroni of " + city + " refuses the change: " + answer.body());
+        }
+        return answer.body();
     }
 
     DatabaseMember standbyLeader(City city) {

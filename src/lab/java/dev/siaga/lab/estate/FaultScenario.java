@@ -153,11 +153,8 @@ abstract class FaultScenario {
         patchPolicy("{\"databaseDownAfter\": \"%ds\"}".formatted(DOWN_AFTER.toSeconds()));
     }
 
-    /** Changes the configuration of a city's Patroni, and answers with the whole of it. */
     String configure(City city, String change) throws Exception {
-        var answer = PatroniRest.configure(running.estate().members(city).getFirst(), change);
-        assertEquals(200, answer.statusCode(), answer.body());
-        return answer.body();
+        return running.estate().configure(city, change);
     }
 
     /** Changes the policy alike in every city with power. */
@@ -180,6 +177,11 @@ abstract class FaultScenario {
                 .map(FailoverPolicyStatus::lastDecision)
                 .filter(decision -> decision.reason().equals(reason))
                 .isPresent();
+    }
+
+    void awaitDecision(List<City> cities, String reason) {
+        running.until(
+                cities + " to say " + reason, PATIENCE, () -> cities.stream().allMatch(c -> decides(c, reason)));
     }
 
     /** Whether a city has told this in an Event about the policy since the scenario began. */

@@ -54,14 +54,14 @@ class DatabaseFaultIT extends FaultScenario {
         decodeLogically(running().estate().primary().orElseThrow());
         running().awaitWrites(City.ALL, PATIENCE);
         // Only now, or the city would give up while PostgreSQL restarts.
-        running().until("the city to serve again", PATIENCE, () -> decides(old(), "Serving"));
+        awaitDecision(List.of(old()), "Serving");
         giveUpSoon();
         var allowed = RTO.plus(inheritedWait());
 
         try (var reader = Superuser.replicating(running().estate().primary().orElseThrow())) {
             neverRead(reader);
             running().policies().askToMove(to, "held-up");
-            running().until("the move to begin", PATIENCE, () -> decides(old(), "Switching"));
+            awaitDecision(List.of(old()), "Switching");
             running().until("the move to be called off", PATIENCE, () -> announces(old(), "SwitchoverCalledOff"));
             // The city gives primacy up, and so gets a database that Patroni ended at once; it may take primacy back.
             running().until("the city to give up", PATIENCE, () -> announces(old(), "DatabaseDown"));
@@ -93,7 +93,7 @@ class DatabaseFaultIT extends FaultScenario {
             primary = takenOver("disk-full");
         }
         // Until then the guard refuses every change that leaves the city a primary.
-        running().until("the city to follow", PATIENCE, () -> decides(old(), "Following"));
+        awaitDecision(List.of(old()), "Following");
         configure(old(), "{\"maximum_lag_on_failover\": null}");
         assertEquals(primary, running().settle());
     }

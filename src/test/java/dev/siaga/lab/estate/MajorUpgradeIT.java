@@ -34,11 +34,7 @@ class MajorUpgradeIT extends FaultScenario {
         patchPolicy("{\"paused\": true}");
 
         new CityDatabase(running(), old()).upgrade();
-        running()
-                .until(
-                        "the others to ask for a clone",
-                        PATIENCE,
-                        () -> others().stream().allMatch(city -> decides(city, "OtherDatabase")));
+        awaitDecision(others(), "OtherDatabase");
         cloneTheOthers();
         patchPolicy("{\"paused\": false}");
 

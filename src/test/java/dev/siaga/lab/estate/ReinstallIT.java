@@ -181,14 +181,6 @@ class ReinstallIT extends FaultScenario {
                         () -> running().estate().role(city).equals("primary"));
     }
 
-    private void awaitDecision(List<City> cities, String reason) {
-        running()
-                .until(
-                        cities + " to decide for " + reason,
-                        PATIENCE,
-                        () -> cities.stream().allMatch(city -> decides(city, reason)));
-    }
-
     private boolean calls(City city) {
         return new Incidents(lab())
                 .in(city).stream()

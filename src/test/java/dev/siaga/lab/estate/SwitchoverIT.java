@@ -61,7 +61,7 @@ class SwitchoverIT extends FaultScenario {
                                 .anyMatch(reason -> reason.contains(to + " is not heard of")));
         running().policies().askToMove(to, "patient");
 
-        running().until("the request to wait", PATIENCE, () -> decides(old(), "SwitchoverWaits"));
+        awaitDecision(List.of(old()), "SwitchoverWaits");
         staysAt(old(), 0);
         lab().healAll();
 
