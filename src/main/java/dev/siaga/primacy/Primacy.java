@@ -62,7 +62,7 @@ public class Primacy {
             return false;
         }
         EstateKey key = estate.key();
-        EpochRecord won = QuorumWrites.first(estate, epoch, system.get());
+        EpochRecord won = QuorumWrites.first(estate, epoch, system.get(), reason.equals(Reason.ADOPTED.word()));
         List<PositionHistory.Past> before =
                 estate.sight().arrivals().last(estate.estate().timing().recoveryPoint());
         Txn txn = Txn.when(

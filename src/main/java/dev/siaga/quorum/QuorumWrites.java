@@ -33,12 +33,16 @@ public final class QuorumWrites {
         return new Operation.Put(key.epochKey(), QuorumDocuments.epoch(record), 0);
     }
 
-    /** The record of a new epoch; it remembers the planned move that ended with the last one, so that its id isn't honoured twice. */
-    public static EpochRecord first(EstateRuntime estate, long epoch, String system) {
+    /**
+     * The record of a new epoch; it remembers the planned move that ended with the last one, so that its id isn't honoured twice.
+     *
+     * @param adopted whether the estate was unguarded. The last record doesn't always say so
+     */
+    public static EpochRecord first(EstateRuntime estate, long epoch, String system, boolean adopted) {
         Optional<Member.Running> designated = estate.evidence().designated();
         Lsn position = designated.map(Member.Running::position).orElse(Lsn.ZERO);
         long timeline = designated.map(Member.Running::timeline).orElse(0L);
-        Optional<EpochRecord> last = estate.reading().epoch();
+        Optional<EpochRecord> last = estate.reading().epoch().map(l -> adopted ? l.retire() : l);
         Optional<EpochRecord.Handover> move = last.flatMap(l -> l.passed(estate.self()));
         Lineage.Win win = new Lineage.Win(
                 epoch,

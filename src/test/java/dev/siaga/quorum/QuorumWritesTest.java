@@ -17,9 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class QuorumWritesTest {
     @ParameterizedTest
-    @CsvSource({"jakarta, 7, 2", "bandung, 7, 1", "jakarta, 8, 1"})
+    @CsvSource({
+        "jakarta, 7, true, 2",
+        "bandung, 7, true, 1",
+        "jakarta, 8, true, 1",
+        "jakarta, 7, false, 2",
+        "bandung, 7, false, 1"
+    })
     void an_adoption_remembers_earlier_epochs_only_if_the_same_city_goes_on_with_the_same_database(
-            String last, String system, int remembered) {
+            String last, String system, boolean retired, int remembered) {
         var city = new City(last);
         var win = new Lineage.Win(4, Optional.of(city), 1, Lsn.ZERO, false, Optional.empty());
         var letGo = new EpochRecord(
@@ -33,7 +39,7 @@ class QuorumWritesTest {
                 Duration.ofSeconds(6),
                 Optional.empty(),
                 Instant.EPOCH,
-                true,
+                retired,
                 Lineage.UNKNOWN.won(win),
                 Duration.ZERO,
                 0,
@@ -41,6 +47,7 @@ class QuorumWritesTest {
         var jakarta = GivenEstate.heard(Map.of("epoch", QuorumDocuments.epoch(letGo)));
 
         assertEquals(
-                remembered, QuorumWrites.first(jakarta, 5, "7").lineage().wins().size());
+                remembered,
+                QuorumWrites.first(jakarta, 5, "7", true).lineage().wins().size());
     }
 }
