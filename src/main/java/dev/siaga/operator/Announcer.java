@@ -20,6 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -101,12 +102,28 @@ public class Announcer {
             refusals.ifPresent(known -> known.taken(about, ITS_EVENTS));
         } catch (RuntimeException e) {
             LOG.debugf("event reason=%s not written: %s", event.getReason(), e.getMessage());
-            refusals.ifPresent(known -> known.refused(about, ITS_EVENTS, e));
+            if (namespaceEnds(e)) {
+                return;
+            }
+            // Each new text is told by one more Event, so it must not hold the name of this one.
+            Refusal refusal = Refusal.of(ITS_EVENTS, e)
+                    .without(" \"" + event.getMetadata().getName() + "\"");
+            refusals.ifPresent(known -> known.refused(about, refusal));
             if (Instant.now().isBefore(until)) {
                 CompletableFuture.delayedExecutor(again.toMillis(), TimeUnit.MILLISECONDS, turns)
                         .execute(() -> write(about, event, until));
             }
         }
+    }
+
+    /** One that is being deleted, or is gone, takes no Event any more. */
+    private static boolean namespaceEnds(RuntimeException failure) {
+        return failure instanceof KubernetesClientException e
+                && (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                        || Stream.ofNullable(e.getStatus())
+                                .flatMap(status -> Stream.ofNullable(status.getDetails()))
+                                .flatMap(details -> details.getCauses().stream())
+                                .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason())));
     }
 
     private void create(Event event) {

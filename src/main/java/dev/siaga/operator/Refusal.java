@@ -40,6 +40,10 @@ public record Refusal(String what, String why, boolean decided) {
         return e.getCode() > 0;
     }
 
+    Refusal without(String words) {
+        return new Refusal(what, why.replace(words, ""), decided);
+    }
+
     String text() {
         return what + ": " + why;
     }

@@ -157,16 +157,21 @@ public class Refusals {
 
     /** What is refused now, and won't pass by itself. */
     public List<Refusal> of(Whose whose) {
-        long now = nanoTime.getAsLong();
-        if (known.values().removeIf(refused -> now - refused.last() > WANTED.toNanos())) {
-            measure();
-        }
+        forgetOld();
         return known.entrySet().stream()
                 .filter(entry ->
                         entry.getKey().whose().equals(whose) && entry.getValue().worthTelling())
                 .map(entry -> entry.getValue().refusal())
                 .sorted(Comparator.comparing(Refusal::what))
                 .toList();
+    }
+
+    /** Also needed when the last resource is gone, and nobody asks any more: the metric would stay. */
+    public void forgetOld() {
+        long now = nanoTime.getAsLong();
+        if (known.values().removeIf(refused -> now - refused.last() > WANTED.toNanos())) {
+            measure();
+        }
     }
 
     private Map<Step, Known> told() {

@@ -119,6 +119,7 @@ public class PrimacyLoops {
     }
 
     private void look() {
+        refusals.forgetOld();
         LookPace pace = LookPace.of(estates.all(), lookEvery);
         share = LookPace.share(estates.all());
         whereDue(estate -> estate.looks().lookDue(pace.of(estate)) && !rests(estate), looking, this::look);

@@ -5,17 +5,21 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.operator.Refusals.Whose;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -56,14 +60,60 @@ class AnnouncerTest {
         assertNotEquals(name, nameSent());
     }
 
+    @Test
+    void anEventIsGivenUpWhenItsNamespaceIsBeingDeletedOrGone() throws InterruptedException {
+        Status ending = new StatusBuilder()
+                .withCode(403)
+                .withNewDetails()
+                .addNewCause("metadata.namespace", "namespace shop is being terminated", "NamespaceTerminating")
+                .endDetails()
+                .build();
+        server.expect().post().withPath(EVENTS).andReturn(403, ending).once();
+        server.expect().post().withPath(EVENTS).andReturn(404, "").once();
+        FailoverPolicy policy = policy("orders");
+        Announcer announcer = announcer();
+
+        announcer.warning(policy, "Fencing", "the permit has ended");
+        announcer.warning(policy, "Fencing", "the permit has ended");
+
+        assertNotEquals(nameSent(), nameSent());
+        assertNull(server.takeRequest(1, SECONDS));
+        assertEquals(List.of(), refusals.of(Whose.of(policy)));
+    }
+
+    @Test
+    void allEventsThatOneRuleRefusesAreOneRefusal() {
+        server.expect()
+                .post()
+                .withPath(EVENTS)
+                .andReply(
+                        403,
+                        request -> new StatusBuilder()
+                                .withCode(403)
+                                .withMessage("events \"%s\" is forbidden: exceeded quota"
+                                        .formatted(nameIn(request.getUtf8Body())))
+                                .build())
+                .once();
+        server.expect().post().withPath(EVENTS).andReturn(404, "").always();
+        FailoverPolicy policy = policy("orders");
+
+        announcer().warning(policy, "Fencing", "the permit has ended");
+
+        await().untilAsserted(() -> assertEquals(
+                List.of(new Refusal(Announcer.ITS_EVENTS, "events is forbidden: exceeded quota", true)),
+                refusals.of(Whose.of(policy))));
+    }
+
     private Announcer announcer() {
         return new Announcer(client, Optional.of(refusals), Duration.ofMillis(10));
     }
 
     private String nameSent() throws InterruptedException {
-        return Serialization.unmarshal(server.takeRequest(30, SECONDS).getUtf8Body(), Event.class)
-                .getMetadata()
-                .getName();
+        return nameIn(server.takeRequest(30, SECONDS).getUtf8Body());
+    }
+
+    private static String nameIn(String event) {
+        return Serialization.unmarshal(event, Event.class).getMetadata().getName();
     }
 
     private static FailoverPolicy policy(String name) {

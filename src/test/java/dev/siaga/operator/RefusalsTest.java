@@ -120,6 +120,16 @@ class RefusalsTest {
         assertEquals(List.of(), refusals.of(Whose.all("shop")));
     }
 
+    @Test
+    void theMetricOfADeletedResourceGoesThoughNobodyAsksForIt() {
+        refusals.guard(ORDERS, "Service orders-rw", () -> answer(403, HOUSE_RULE));
+        after(Duration.ofMinutes(3));
+
+        refusals.forgetOld();
+
+        assertTrue(registry.find("siaga.refusals").gauges().isEmpty());
+    }
+
     private List<String> told() {
         return refusals.of(ORDERS).stream().map(Refusal::text).toList();
     }
