@@ -326,6 +326,22 @@ spec:
           - "update"
           - "delete"
         - apiGroups:
+          - ""
+          resources:
+          - "namespaces"
+          verbs:
+          - "get"
+        - apiGroups:
+          - "rbac.authorization.k8s.io"
+          resources:
+          - "rolebindings"
+          resourceNames:
+          - "siaga-estates"
+          - "siaga-helm"
+          verbs:
+          - "get"
+          - "update"
+        - apiGroups:
           - "siaga.dev"
           resources:
           - "cityclusters"

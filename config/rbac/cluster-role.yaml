@@ -57,6 +57,13 @@ rules:
   - apiGroups: [coordination.k8s.io] # the permits
     resources: [leases]
     verbs: [get, create, update, delete]
+  - apiGroups: [""] # whether a policy is deleted together with its namespace
+    resources: [namespaces]
+    verbs: [get]
+  - apiGroups: [rbac.authorization.k8s.io] # a finalizer, which keeps these rights until the permit is removed
+    resources: [rolebindings]
+    resourceNames: [siaga-estates, siaga-helm]
+    verbs: [get, update]
 ---
 # What it needs in the whole cluster: Siaga's own kinds and Events, so that it can say in any namespace what is wrong
 # there; what belongs to no namespace; and to read disruption budgets, for one watch serves all.

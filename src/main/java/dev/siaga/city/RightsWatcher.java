@@ -4,17 +4,19 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.EstateRights;
+import dev.siaga.operator.KeptRights;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.WeakHashMap;
 
 /**
  * Says which rights the operator lacks in an estate's namespace. Each refused write tells of itself; but Pods that can't
- * be watched look like Pods that nobody has listed yet.
+ * be watched look like Pods that nobody has listed yet. Rights that are there are kept.
  */
 @Singleton
 class RightsWatcher implements Watcher {
@@ -23,29 +25,33 @@ class RightsWatcher implements Watcher {
     private static final Duration AGAIN = Duration.ofMinutes(5);
 
     private final EstateRights rights;
+    private final KeptRights kept;
     private final Refusals refusals;
-    private final Map<EstateKey, Long> soundSince = new ConcurrentHashMap<>();
+    /** A policy that is applied again has a new runtime, and its rights are kept anew. */
+    private final Map<EstateRuntime, Long> soundSince = Collections.synchronizedMap(new WeakHashMap<>());
 
-    RightsWatcher(EstateRights rights, Refusals refusals) {
+    RightsWatcher(EstateRights rights, KeptRights kept, Refusals refusals) {
         this.rights = rights;
+        this.kept = kept;
         this.refusals = refusals;
     }
 
     @Override
     public void look(EstateRuntime estate, CityClusterSpec city) {
         EstateKey key = estate.key();
-        Long sound = soundSince.get(key);
+        Long sound = soundSince.get(estate);
         if (sound != null && System.nanoTime() - sound < AGAIN.toNanos()) {
             return;
         }
         var policy = key.whose();
         Optional<String> missing = rights.missing(key.namespace());
         if (missing.isPresent()) {
-            soundSince.remove(key);
+            soundSince.remove(estate);
             refusals.refused(policy, new Refusal(WHAT, missing.get(), true));
         } else {
-            soundSince.put(key, System.nanoTime());
             refusals.taken(policy, WHAT);
+            kept.keep(key.namespace(), estate::stopped);
+            soundSince.put(estate, System.nanoTime());
         }
     }
 }

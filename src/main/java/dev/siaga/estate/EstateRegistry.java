@@ -177,6 +177,11 @@ public class EstateRegistry {
         status.map(FailoverPolicyStatus::quorumID).ifPresent(estate.sight()::remember);
     }
 
+    /** Whether its namespace has an older policy, which counts in its place. */
+    public boolean isSecond(FailoverPolicy policy) {
+        return policies != null && secondInNamespace(policy).isPresent();
+    }
+
     /** A namespace is an estate's boundary; of two policies the older one counts. */
     private Optional<String> secondInNamespace(FailoverPolicy policy) {
         return in(policies, policy.getMetadata().getNamespace())
@@ -215,6 +220,9 @@ public class EstateRegistry {
 
         @Override
         public void onUpdate(T before, T now) {
+            if (!before.getMetadata().getUid().equals(now.getMetadata().getUid())) {
+                onDelete(before, true); // It was deleted and made again while the watch was interrupted.
+            }
             changed(now);
         }
 

@@ -4,7 +4,6 @@ import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** What this replica last saw of an estate's guard, the admission policy and its binding: its fault with the remedy, and how old that sight is. */
 public final class GuardSight {
@@ -18,7 +17,6 @@ public final class GuardSight {
     private volatile boolean permitKept;
     private volatile long checkedAt;
     private volatile boolean changed = true;
-    private volatile OptionalLong goneSince = OptionalLong.empty();
     private volatile Optional<LocalCity.Scope> scope = Optional.empty();
     private final Superseding superseding;
 
@@ -79,14 +77,6 @@ public final class GuardSight {
     /** Whether the permit that was last read stands though somebody has deleted it. */
     public boolean permitKept() {
         return permitKept;
-    }
-
-    /** Whether the binding, which has just been removed if it was there, has been gone for this long. */
-    public synchronized boolean goneFor(Duration time, boolean wasThere) {
-        if (wasThere || goneSince.isEmpty()) {
-            goneSince = OptionalLong.of(clock.nanoTime());
-        }
-        return clock.nanoTime() - goneSince.getAsLong() >= time.toNanos();
     }
 
     /** Somebody changed a part of it since the last look began. */

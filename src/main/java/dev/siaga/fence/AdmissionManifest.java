@@ -83,14 +83,22 @@ public record AdmissionManifest(
         return defaulted(one.getSpec()).equals(defaulted(other.getSpec()));
     }
 
-    /** What binds the policy to one estate: its namespace, its scope and its permit. */
-    public static ValidatingAdmissionPolicyBinding binding(EstateKey key, LocalCity local) {
+    /** An estate's binding without its scope and spec: enough to remove it. */
+    static ValidatingAdmissionPolicyBinding blankBinding(EstateKey key) {
         return new ValidatingAdmissionPolicyBindingBuilder()
                 .withNewMetadata()
                 .withName(key.bindingName())
                 .withLabels(Map.of("app.kubernetes.io/managed-by", "siaga"))
-                .withAnnotations(Map.of(SCOPE, local.members().toString()))
                 .withFinalizers(IN_FORCE)
+                .endMetadata()
+                .build();
+    }
+
+    /** What binds the policy to one estate: its namespace, its scope and its permit. */
+    public static ValidatingAdmissionPolicyBinding binding(EstateKey key, LocalCity local) {
+        return new ValidatingAdmissionPolicyBindingBuilder(blankBinding(key))
+                .editMetadata()
+                .withAnnotations(Map.of(SCOPE, local.members().toString()))
                 .endMetadata()
                 .withNewSpec()
                 .withPolicyName(Guard.POLICY)

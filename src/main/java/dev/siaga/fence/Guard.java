@@ -268,10 +268,10 @@ public class Guard {
     }
 
     /** Lets Patroni work unguarded again; false when it did already. What all estates share may be removed once the last of them is let go. */
-    public synchronized boolean remove(EstateRuntime estate) {
-        boolean own = own(estate).letGo();
-        boolean was = earlier(estate.key()).letGo() || own;
-        if (!guardsAnother(estate.key())) {
+    public synchronized boolean remove(EstateKey estate) {
+        boolean own = part(AdmissionManifest.blankBinding(estate)).letGo();
+        boolean was = earlier(estate).letGo() || own;
+        if (!guardsAnother(estate)) {
             part(manifest.primacy()).release();
         }
         return was;
@@ -281,7 +281,12 @@ public class Guard {
         return client.resources(FailoverPolicy.class).inAnyNamespace().list().getItems().stream()
                 .map(EstateKey::of)
                 .filter(other -> !other.equals(estate))
-                .anyMatch(other -> bindings().withName(other.bindingName()).get() != null
-                        || earlier(other).present().isPresent());
+                .anyMatch(this::binds);
+    }
+
+    /** Whether an estate has a binding, under either of its names. */
+    public boolean binds(EstateKey estate) {
+        return bindings().withName(estate.bindingName()).get() != null
+                || earlier(estate).present().isPresent();
     }
 }

@@ -40,6 +40,11 @@ public class EstateRights {
                 .formatted(namespace, ROLE, operators);
     }
 
+    /** The same for this operator. */
+    public String grant(String namespace) {
+        return grant(namespace, operators);
+    }
+
     /** What is missing, with the command that grants it. Nothing as well where the API server can't list all rights. */
     public Optional<String> missing(String namespace) {
         SubjectRulesReviewStatus status = client.authorization()
@@ -59,7 +64,7 @@ public class EstateRights {
                         .formatted(
                                 missing.stream().limit(SHOWN).collect(Collectors.joining(", ")),
                                 missing.size() > SHOWN ? ", and %d more".formatted(missing.size() - SHOWN) : "",
-                                grant(namespace, operators)));
+                                grant(namespace)));
     }
 
     static List<String> missing(List<PolicyRule> needed, List<ResourceRule> given) {
@@ -67,14 +72,21 @@ public class EstateRights {
                 .flatMap(rule -> rule.getApiGroups().stream()
                         .flatMap(group -> rule.getResources().stream()
                                 .flatMap(resource -> rule.getVerbs().stream()
-                                        .filter(verb -> given.stream().noneMatch(g -> gives(g, group, resource, verb)))
+                                        .filter(verb -> given.stream()
+                                                .noneMatch(g -> reaches(g, rule) && gives(g, group, resource, verb)))
                                         .map(verb -> verb + " " + resource))))
                 .toList();
     }
 
+    /** A rule without names is for all objects. */
+    private static boolean reaches(ResourceRule given, PolicyRule needed) {
+        List<String> names = needed.getResourceNames();
+        return given.getResourceNames().isEmpty()
+                || !names.isEmpty() && given.getResourceNames().containsAll(names);
+    }
+
     private static boolean gives(ResourceRule rule, String group, String resource, String verb) {
-        return rule.getResourceNames().isEmpty()
-                && names(rule.getVerbs(), verb)
+        return names(rule.getVerbs(), verb)
                 && names(rule.getApiGroups(), group)
                 && names(rule.getResources(), resource);
     }

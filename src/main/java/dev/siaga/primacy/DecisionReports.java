@@ -24,7 +24,6 @@ import org.jboss.logging.Logger;
 class DecisionReports {
     private static final Logger LOG = Logger.getLogger(DecisionReports.class);
 
-    private final Announcer announcer;
     private final PrimacyMetrics metrics;
     private final FailoverIncidents failovers;
     private final EstateIncidents incidents;
@@ -42,7 +41,6 @@ class DecisionReports {
             SituationIncidents situations,
             LevelReports levels,
             MoveTraces traces) {
-        this.announcer = announcer;
         this.events = new DecisionEvents(announcer);
         this.metrics = metrics;
         this.failovers = failovers;
@@ -102,21 +100,6 @@ class DecisionReports {
 
     MoveHistory.Links linksOf(EstateRuntime estate, Move move) {
         return new MoveHistory.Links(traces.idOf(estate.key(), move), failovers.nameOf(estate.key(), move));
-    }
-
-    void cannotRetire(FailoverPolicy policy) {
-        announcer.warning(
-                policy,
-                "DeletionWaitsForQuorum",
-                "the policy can't be deleted while the quorum doesn't answer or takes no writes: another city would take over from a primary that is no longer fenced");
-    }
-
-    void staysFenced(FailoverPolicy policy) {
-        announcer.warning(
-                policy,
-                "DeletionWaitsForStandby",
-                "the policy can't be deleted yet: another city has been primary since, and without its fence this one would write too."
-                        + " Make its Patroni a standby cluster, or see docs/operations.md#break-glass");
     }
 
     void forget(EstateKey estate) {

@@ -2,14 +2,11 @@ package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
-import dev.siaga.city.PatroniNotes;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.FirstLook;
 import dev.siaga.estate.QuorumReading;
-import dev.siaga.fence.Retirement;
-import dev.siaga.fence.Retirement.Progress;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.Errands;
 import dev.siaga.operator.Refusal;
@@ -54,8 +51,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
 
     private final EstateRegistry estates;
     private final FailoverActs acts;
-    private final Retirement retirement;
-    private final PatroniNotes notes;
+    private final PolicyDeletion deletion;
     private final QuorumReader reader;
     private final TrafficSlices traffic;
     private final PublicNames names;
@@ -67,8 +63,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     FailoverPolicyReconciler(
             EstateRegistry estates,
             FailoverActs acts,
-            Retirement retirement,
-            PatroniNotes notes,
+            PolicyDeletion deletion,
             QuorumReader reader,
             TrafficSlices traffic,
             PublicNames names,
@@ -84,8 +79,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 Step.AGAIN);
         this.estates = estates;
         this.acts = acts;
-        this.retirement = retirement;
-        this.notes = notes;
+        this.deletion = deletion;
         this.reader = reader;
         this.traffic = traffic;
         this.names = names;
@@ -238,17 +232,10 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     @Override
     public DeleteControl cleanup(FailoverPolicy policy, Context<FailoverPolicy> context) {
         EstateKey key = EstateKey.of(policy);
-        Progress retired = estates.find(key)
-                .map(estate -> retirement.advance(estate, () -> notes.promotes(estate.local())))
-                .orElse(Progress.DONE);
-        if (retired == Progress.QUORUM_SILENT) {
-            reports.cannotRetire(policy);
-        } else if (retired == Progress.SUPERSEDED) {
-            reports.staysFenced(policy);
-        }
-        if (retired != Progress.DONE) {
-            return DeleteControl.noFinalizerRemoval()
-                    .rescheduleAfter(retired == Progress.UNBINDING ? Step.AGAIN : LATER);
+        Optional<Duration> again = deletion.advance(policy);
+        if (again.isPresent()) {
+            reportApart(policy, context, FailoverPolicy::getStatus);
+            return DeleteControl.noFinalizerRemoval().rescheduleAfter(again.get());
         }
         estates.retire(key, policy.getMetadata().getUid());
         reports.forget(key);

@@ -1,10 +1,9 @@
 package dev.siaga.app;
 
-import static org.awaitility.Awaitility.await;
+import static dev.siaga.app.SampleEstate.soon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.operator.EstateRights;
@@ -15,10 +14,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,18 +42,18 @@ class NarrowRightsIT {
         bound = SampleEstate.inNewNamespace(admin);
         other = SampleEstate.inNewNamespace(admin, "without-rights-");
         OperatorCity.running().run(EstateRights.grant(bound.namespace(), OPERATORS));
+        // The same operator serves the estates of earlier tests.
         admin.namespaces().list().getItems().stream()
                 .filter(namespace -> !namespace.isMarkedForDeletion())
                 .map(namespace -> namespace.getMetadata().getName())
                 .filter(name -> !List.of(bound.namespace(), other.namespace()).contains(name))
-                .forEach(this::leaveEarlierEstatesAlone);
+                .forEach(this::bindByAnotherName);
         everywhere =
                 admin.rbac().clusterRoleBindings().withName(EstateRights.ROLE).get();
         admin.resource(everywhere).delete();
     }
 
-    /** Of earlier tests, which the same operator serves. */
-    private void leaveEarlierEstatesAlone(String namespace) {
+    private void bindByAnotherName(String namespace) {
         admin.resource(new RoleBindingBuilder()
                         .withNewMetadata()
                         .withName("as-before")
@@ -85,27 +82,61 @@ class NarrowRightsIT {
         String grant = EstateRights.grant(other.namespace(), OPERATORS);
 
         soon().untilAsserted(() -> assertNotNull(bound.service("orders-rw")));
-        soon().untilAsserted(() ->
-                assertTrue(applied(other).orElseThrow().getMessage().contains(grant)));
-        assertEquals("False", applied(other).orElseThrow().getStatus());
+        other.awaitRefused(grant);
         assertNull(other.service("orders-rw"));
-        assertEquals(Optional.empty(), applied(bound).map(Condition::getMessage));
+        assertEquals(Optional.empty(), bound.applied().map(Condition::getMessage));
 
         OperatorCity.running().run(grant);
 
         soon().untilAsserted(() -> assertNotNull(other.service("orders-rw")));
         soon().untilAsserted(
-                        () -> assertEquals("True", applied(other).orElseThrow().getStatus()));
+                        () -> assertEquals("True", other.applied().orElseThrow().getStatus()));
     }
 
-    private static Optional<Condition> applied(SampleEstate estate) {
-        return estate.policy("orders").get().getStatus().conditions().stream()
-                .filter(condition -> condition.getType().equals("Applied"))
-                .findFirst();
+    /** As {@code kubectl delete -f} does it, or the deletion of the namespace. */
+    @Test
+    void a_policy_can_be_deleted_together_with_the_operators_rights() {
+        OperatorCity.running().run(EstateRights.grant(other.namespace(), OPERATORS));
+        var fence = new SampleFence(other);
+        fence.setUp();
+        var rights = admin.rbac().roleBindings().inNamespace(other.namespace()).withName("siaga-estates");
+        soon().until(() -> !rights.get().getFinalizers().isEmpty());
+
+        rights.delete();
+        other.policy("orders").delete();
+
+        fence.awaitLetGo();
+        assertNull(rights.get());
     }
 
-    /** Whatever is refused is tried again within a minute, and may show what is refused next. */
-    private static ConditionFactory soon() {
-        return await().ignoreExceptions().atMost(Duration.ofSeconds(180)).pollInterval(Duration.ofMillis(200));
+    @Test
+    void a_deletion_says_that_it_lacks_rights_of_another_name_and_ends_when_they_are_back() {
+        bindByAnotherName(other.namespace());
+        var fence = new SampleFence(other);
+        fence.setUp();
+        other.primary(etcd, 1, "bandung");
+        soon().until(() -> other.policy("orders").get().getStatus().epoch() == 1);
+        admin.rbac()
+                .roleBindings()
+                .inNamespace(other.namespace())
+                .withName("as-before")
+                .delete();
+
+        other.policy("orders").delete();
+
+        String grant = EstateRights.grant(other.namespace(), OPERATORS);
+        other.awaitRefused("If rights are missing, run: " + grant);
+        OperatorCity.running().run(grant);
+        fence.awaitLetGo();
+    }
+
+    @Test
+    void a_policy_that_never_had_rights_needs_none_to_go() {
+        other.apply("orders", "jakarta", "bandung", "surabaya");
+        other.awaitRefused(EstateRights.grant(other.namespace(), OPERATORS));
+
+        other.policy("orders").delete();
+
+        new SampleFence(other).awaitLetGo();
     }
 }

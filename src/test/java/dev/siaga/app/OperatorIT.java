@@ -2,17 +2,12 @@ package dev.siaga.app;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.fence.Permits;
-import dev.siaga.rules.failover.Permit;
 import dev.siaga.traffic.TrafficSlices;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
@@ -32,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The whole operator of one city, as it runs there, against a real API server and a real quorum. No Patroni runs, so it decides nothing of
- * consequence: what is looked at is what it tells, what it writes, and how it lets go.
+ * consequence: what is looked at is what it tells and what it writes.
  */
 @QuarkusTest
 @TestProfile(WholeOperator.class)
@@ -44,9 +39,6 @@ class OperatorIT {
 
     @Inject
     EstateRegistry estates;
-
-    @Inject
-    Permits permits;
 
     @Inject
     TrafficSlices traffic;
@@ -63,7 +55,6 @@ class OperatorIT {
 
     @AfterEach
     void removeEstate() {
-        OperatorCity.running().resumeQuorum();
         sample.policies().delete();
         await().ignoreException(NullPointerException.class)
                 .atMost(SOON)
@@ -198,65 +189,6 @@ class OperatorIT {
         awaitWriter("10.30.254.10:5432");
         assertEquals(
                 "by-hand", sample.slice("orders-rw").getMetadata().getLabels().get("edited"));
-    }
-
-    @Test
-    void aDeletedPolicyLeavesPatroniUnguardedAndNobodyPromoted() {
-        sample.apply("orders", "jakarta", "bandung", "surabaya");
-        sample.awaitValid("orders");
-        quorum.put(sample.key().epochKey(), sample.epoch(3, "jakarta"));
-        guardAsStandby(3);
-        await().ignoreException(NullPointerException.class)
-                .atMost(SOON)
-                .until(() -> quorum.read(sample.key().beaconKey("jakarta")).isPresent());
-
-        sample.policy("orders").delete();
-
-        await().ignoreException(NullPointerException.class)
-                .atMost(SOON)
-                .until(() -> sample.policy("orders").get() == null);
-        assertFalse(guarded());
-        assertEquals(new Permit.Absent(), permits.read(sample.key()).permit());
-        assertEquals(Optional.empty(), quorum.read(sample.key().beaconKey("jakarta")));
-        assertTrue(quorum.read(sample.key().epochKey()).orElseThrow().contains("\"retired\":true"));
-    }
-
-    @Test
-    void aDeletedPolicyStaysUntilTheQuorumHasHeardOfIt() {
-        sample.apply("orders", "jakarta", "bandung", "surabaya");
-        sample.awaitValid("orders");
-        guardAsStandby(1);
-        assertEquals(List.of("siaga.dev/primacy"), sample.policy("orders").get().getFinalizers());
-        OperatorCity.running().stallQuorum();
-
-        sample.policy("orders").delete();
-
-        await().ignoreException(NullPointerException.class)
-                .atMost(SOON)
-                .until(() -> sample.event("DeletionWaitsForQuorum").isPresent());
-        assertNotNull(sample.policy("orders").get());
-        assertTrue(guarded());
-        OperatorCity.running().resumeQuorum();
-        await().ignoreException(NullPointerException.class)
-                .atMost(SOON)
-                .until(() -> sample.policy("orders").get() == null);
-        assertFalse(guarded());
-    }
-
-    private void guardAsStandby(long epoch) {
-        EstateKey key = sample.key();
-        assertTrue(
-                permits.replace(key, "jakarta", permits.read(key), new Permit.Standby(epoch), Duration.ofSeconds(6)));
-        await().ignoreException(NullPointerException.class).atMost(SOON).until(this::guarded);
-    }
-
-    private boolean guarded() {
-        return admin.admissionRegistration()
-                        .v1()
-                        .validatingAdmissionPolicyBindings()
-                        .withName(sample.key().bindingName())
-                        .get()
-                != null;
     }
 
     private void follow() {

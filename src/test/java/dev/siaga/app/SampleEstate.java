@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 
 /** The estate of {@code config/samples}, in a namespace of its own, with the lab's shorter times. */
 public record SampleEstate(KubernetesClient admin, String namespace) {
@@ -153,6 +154,26 @@ public record SampleEstate(KubernetesClient admin, String namespace) {
             assertTrue(valid(policy).getMessage().contains(message), valid(policy)::getMessage);
             assertEquals("Invalid", policy(policy).get().getStatus().phase());
         });
+    }
+
+    /** Empty until something was refused for the policy. */
+    Optional<Condition> applied() {
+        return policy("orders").get().getStatus().conditions().stream()
+                .filter(condition -> condition.getType().equals("Applied"))
+                .findFirst();
+    }
+
+    void awaitRefused(String words) {
+        soon().untilAsserted(() -> {
+            Condition applied = applied().orElseThrow();
+            assertEquals("False", applied.getStatus());
+            assertTrue(applied.getMessage().contains(words), applied::getMessage);
+        });
+    }
+
+    /** Whatever is refused is tried again within a minute, and may show what is refused next. */
+    static ConditionFactory soon() {
+        return await().ignoreExceptions().atMost(SOON.multipliedBy(2)).pollInterval(Duration.ofMillis(200));
     }
 
     /** A city's word at the quorum that it holds the epoch and writes. */

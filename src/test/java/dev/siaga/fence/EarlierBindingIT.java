@@ -106,13 +106,13 @@ class EarlierBindingIT {
             city.guard().check(namesake);
             assertNotNull(earlier());
         });
-        city.guard().remove(namesake);
+        city.guard().remove(namesake.key());
         assertEquals(
                 stored().getMetadata().getFinalizers(), earlier().getMetadata().getFinalizers());
         assertGuarded(OWNER);
 
         city.guard().ensure(owner);
-        assertTrue(city.guard().remove(owner));
+        assertTrue(city.guard().remove(owner.key()));
         assertNull(earlier());
         assertNull(bindings().withName(OWNER.bindingName()).get());
     }

@@ -131,11 +131,11 @@ class GuardIT {
 
     @Test
     void withoutTheBindingPatroniIsNotGuarded() {
-        city.guard().remove(city.estate());
+        city.guard().remove(city.estate().key());
 
         city.awaitVerdict(ALLOWED, Lock.ENDPOINTS, renewal(Instant.now()));
         city.assertVerdict(ALLOWED, Lock.CONFIG_MAP, Map.of("config", "{}"));
-        city.guard().remove(city.estate());
+        city.guard().remove(city.estate().key());
         assertNull(binding());
     }
 
@@ -315,7 +315,7 @@ class GuardIT {
         assertEquals(Optional.empty(), city.guard().ensure(city.estate()));
         assertEquals("Fail", policy().getSpec().getFailurePolicy());
 
-        assertTrue(city.guard().remove(city.estate()));
+        assertTrue(city.guard().remove(city.estate().key()));
         assertNull(binding());
         assertNull(policy());
         city.awaitVerdict(ALLOWED, Lock.ENDPOINTS, renewal(Instant.now()));
@@ -386,11 +386,11 @@ class GuardIT {
         city.admin().resource(guarded).create();
         policies().withName(Guard.POLICY).delete();
 
-        city.guard().remove(city.estate());
+        city.guard().remove(city.estate().key());
         assertTrue(policy().isMarkedForDeletion());
 
         Force.delete(bindings().withName(other.bindingName()));
-        city.guard().remove(city.estate());
+        city.guard().remove(city.estate().key());
         assertNull(policy());
     }
 

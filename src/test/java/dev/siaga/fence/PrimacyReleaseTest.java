@@ -99,7 +99,7 @@ class PrimacyReleaseTest {
         }
 
         @Override
-        public boolean remove(EstateRuntime estate) {
+        public boolean remove(EstateKey estate) {
             boolean was = bound;
             bound = false;
             return was;
@@ -197,19 +197,21 @@ class PrimacyReleaseTest {
 
     @Test
     void the_permit_of_an_estate_that_is_given_back_stays_while_the_api_server_may_still_judge_by_it() {
-        var retirement = new Retirement(new Quorum(), permits, guard);
+        var retirement = new Retirement(new Quorum(), permits, guard, clock);
+        var leaver = new Retirement.Leaver(GivenEstate.KEY, GivenEstate.JAKARTA, Optional.of(jakarta));
+        var left = new RetirementTest.Left(false, true, true);
 
-        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta, () -> true));
+        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(leaver, left));
         assertFalse(bound);
         millis += 999;
-        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta, () -> true));
+        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(leaver, left));
         assertNotNull(inTheApi);
 
         bound = true; // another replica has put it right again
         millis += 1;
-        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(jakarta, () -> true));
+        assertEquals(Retirement.Progress.UNBINDING, retirement.advance(leaver, left));
         millis += 1000;
-        assertEquals(Retirement.Progress.DONE, retirement.advance(jakarta, () -> true));
+        assertEquals(Retirement.Progress.DONE, retirement.advance(leaver, left));
 
         assertNull(inTheApi);
     }

@@ -49,6 +49,24 @@ class EstateRightsTest {
                 EstateRights.missing(NEEDED, List.of(one, given("", "endpointslices", "patch"))));
     }
 
+    @Test
+    void a_right_to_named_objects_is_enough_where_only_those_are_needed() {
+        List<PolicyRule> named = List.of(new PolicyRuleBuilder(NEEDED.getLast())
+                .withResourceNames("one", "two")
+                .build());
+        var some = new ResourceRuleBuilder(given("*", "*", "patch"));
+
+        assertEquals(List.of(), EstateRights.missing(named, List.of(some.build())));
+        assertEquals(
+                List.of(),
+                EstateRights.missing(
+                        named, List.of(some.withResourceNames("two", "one").build())));
+        assertEquals(
+                List.of("patch endpointslices"),
+                EstateRights.missing(
+                        named, List.of(some.withResourceNames("one").build())));
+    }
+
     private static ResourceRule given(String group, String resource, String verb) {
         return new ResourceRuleBuilder()
                 .withApiGroups(group)

@@ -176,6 +176,11 @@ public record EpochRecord(
         return with(handover, retired, time);
     }
 
+    /** The record of a holder that gives its key up while its permit may still run: the others wait a lease longer. */
+    public EpochRecord abandoned() {
+        return renewed(timeline, position, floor, fenceGrace.plus(lease), lease, lineage);
+    }
+
     public EpochRecord retire() {
         return with(handover, true);
     }

@@ -7,6 +7,7 @@ import dev.siaga.lab.City;
 import dev.siaga.lab.Command;
 import dev.siaga.lab.Lab;
 import dev.siaga.lab.maker.Maker;
+import dev.siaga.operator.EstateRights;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -87,9 +88,23 @@ record CityDatabase(RunningEstate running, City city) {
     }
 
     private void standBy(City other, String cluster) throws Exception {
-        var answer = PatroniRest.configure(
-                running.estate().members(other).getFirst(), "{\"standby_cluster\": %s}".formatted(cluster));
-        assertEquals(200, answer.statusCode(), answer.body());
+        running.estate().configure(other, "{\"standby_cluster\": %s}".formatted(cluster));
+    }
+
+    /** Binds the operator in this namespace. */
+    void grantRights() {
+        kubectl(EstateRights.grant(Estate.NAMESPACE, OperatorInstall.NAMESPACE)
+                .substring("kubectl ".length())
+                .split(" "));
+    }
+
+    boolean keepsRights() {
+        var bindings = running.lab().city(city.name()).client().rbac().roleBindings();
+        return !bindings.inNamespace(Estate.NAMESPACE)
+                .withName("siaga-estates")
+                .get()
+                .getFinalizers()
+                .isEmpty();
     }
 
     /** Its FailoverPolicy goes, and the fence with it. */

@@ -1,0 +1,67 @@
+package dev.siaga.estate;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.siaga.api.v1alpha1.FailoverPolicy;
+import dev.siaga.operator.OperatorClock;
+import io.fabric8.kubernetes.api.model.DefaultKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListMeta;
+import io.fabric8.kubernetes.api.model.WatchEvent;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+@EnableKubernetesMockClient(https = false)
+class EstateRegistryTest {
+    KubernetesClient client;
+    KubernetesMockServer server;
+
+    /** After a break in its watch, a replica sees a deletion and a new policy as one change. */
+    @Test
+    void a_policy_that_was_deleted_and_applied_again_unseen_is_kept_again() {
+        FailoverPolicy deleted = policy("first", "1");
+        deleted.getMetadata().setDeletionTimestamp("2026-11-20T12:00:00Z");
+        serve(
+                "cityclusters",
+                GivenEstate.cities(),
+                new WatchEvent(GivenEstate.cities().getFirst(), "BOOKMARK"));
+        serve("failoverpolicies", List.of(deleted), new WatchEvent(policy("second", "2"), "MODIFIED"));
+        var estates = new EstateRegistry(client, List.of(), OperatorClock.SYSTEM, "jakarta");
+
+        estates.start();
+
+        await().until(() -> estates.find(GivenEstate.KEY)
+                .filter(estate -> !estate.stopped())
+                .isPresent());
+    }
+
+    private static FailoverPolicy policy(String uid, String version) {
+        FailoverPolicy policy = GivenEstate.policy();
+        policy.getMetadata().setUid(uid);
+        policy.getMetadata().setResourceVersion(version);
+        return policy;
+    }
+
+    private <T extends HasMetadata> void serve(String kind, List<T> listed, WatchEvent next) {
+        var list = new DefaultKubernetesResourceList<T>();
+        list.setItems(listed);
+        list.setMetadata(new ListMeta());
+        list.getMetadata().setResourceVersion("1");
+        String path = "/apis/siaga.dev/v1alpha1/" + kind;
+        server.expect()
+                .withPath(path + "?resourceVersion=0")
+                .andReturn(200, list)
+                .once();
+        server.expect()
+                .withPath(path + "?allowWatchBookmarks=true&resourceVersion=1&timeoutSeconds=600&watch=true")
+                .andUpgradeToWebSocket()
+                .open()
+                .waitFor(1000)
+                .andEmit(next)
+                .done()
+                .once();
+    }
+}
