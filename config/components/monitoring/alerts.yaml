@@ -47,6 +47,15 @@ spec:
             summary: Siaga can't do what {{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} needs
             description: This city refuses {{ $value }} of its steps, most likely writes to the API server. Siaga does the rest, and tries again each minute. The condition Applied says what is refused and why.
             runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagarefused
+        - alert: SiagaCertificateEnds
+          # Two weeks before, or in the last fifth of a short life: cert-manager renews in the last third.
+          expr: min by (certificate, namespace, member) ((siaga_certificate_not_after_timestamp_seconds - time()) < clamp_max((siaga_certificate_not_after_timestamp_seconds - siaga_certificate_not_before_timestamp_seconds) / 5, 14 * 86400))
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: The certificate {{ $labels.certificate }} {{ $labels.member }} ends soon
+            description: It has {{ $value | humanizeDuration }} left. Without it, this city can't keep a primary.
+            runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagacertificateends
     - name: siaga-estates
       rules:
         - alert: SiagaPermitRunningOut

@@ -148,6 +148,30 @@ tests:
       - expr: 'count by (severity) (ALERTS{alertname="SiagaQuorumRefuses", alertstate="firing"})'
         eval_time: 4m
         exp_samples: []
+  # Of a year 13 days are left, and of a day 4 hours.
+  - name: SiagaCertificateEnds fires
+    interval: 1m
+    input_series:
+      - {series: 'siaga_certificate_not_before_timestamp_seconds{certificate="patroni", namespace="orders", member="orders-db-0"}', values: '-30412800x10'}
+      - {series: 'siaga_certificate_not_after_timestamp_seconds{certificate="patroni", namespace="orders", member="orders-db-0"}', values: '1123200x10'}
+      - {series: 'siaga_certificate_not_before_timestamp_seconds{certificate="quorum-client"}', values: '-72000x10'}
+      - {series: 'siaga_certificate_not_after_timestamp_seconds{certificate="quorum-client"}', values: '14400x10'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaCertificateEnds", alertstate="firing"})'
+        eval_time: 7m
+        exp_samples: [{labels: '{severity="warning"}', value: 2}]
+  # Of a year 15 days are left, and of a day 8 hours.
+  - name: SiagaCertificateEnds stays silent
+    interval: 1m
+    input_series:
+      - {series: 'siaga_certificate_not_before_timestamp_seconds{certificate="patroni", namespace="orders", member="orders-db-0"}', values: '-30240000x10'}
+      - {series: 'siaga_certificate_not_after_timestamp_seconds{certificate="patroni", namespace="orders", member="orders-db-0"}', values: '1296000x10'}
+      - {series: 'siaga_certificate_not_before_timestamp_seconds{certificate="quorum-client"}', values: '-57600x10'}
+      - {series: 'siaga_certificate_not_after_timestamp_seconds{certificate="quorum-client"}', values: '28800x10'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaCertificateEnds", alertstate="firing"})'
+        eval_time: 7m
+        exp_samples: []
   - name: SiagaQuorumSpaceLow fires
     interval: 1m
     input_series:

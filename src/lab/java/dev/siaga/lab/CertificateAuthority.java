@@ -8,8 +8,10 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -34,8 +36,10 @@ public final class CertificateAuthority {
     private final X500Name name;
     private final PrivateKey key;
     private final X509Certificate certificate;
+    private final Clock clock;
 
     public CertificateAuthority(String commonName) {
+        clock = Clock.systemUTC();
         name = new X500Name("CN=" + commonName);
         KeyPair keys = newEcKeys();
         key = keys.getPrivate();
@@ -43,7 +47,8 @@ public final class CertificateAuthority {
                 sign(name, keys.getPublic(), true, List.of(), new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
     }
 
-    private CertificateAuthority(X509Certificate certificate, PrivateKey key) {
+    private CertificateAuthority(X509Certificate certificate, PrivateKey key, Clock clock) {
+        this.clock = clock;
         name = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
         this.key = key;
         this.certificate = certificate;
@@ -51,7 +56,13 @@ public final class CertificateAuthority {
 
     /** One that somebody else has made, with a key of an elliptic curve. */
     public static CertificateAuthority of(Credentials credentials) {
-        return new CertificateAuthority(Pem.certificate(credentials.certificate()), Pem.ecKey(credentials.key()));
+        return new CertificateAuthority(
+                Pem.certificate(credentials.certificate()), Pem.ecKey(credentials.key()), Clock.systemUTC());
+    }
+
+    /** The same authority, whose certificates end at that time. */
+    public CertificateAuthority endingAt(Instant end) {
+        return new CertificateAuthority(certificate, key, Clock.fixed(end.minus(LIFETIME), ZoneOffset.UTC));
     }
 
     public String certificatePem() {
@@ -91,7 +102,7 @@ public final class CertificateAuthority {
 
     private X509Certificate sign(
             X500Name subject, PublicKey key, boolean authority, List<GeneralName> names, KeyUsage usage) {
-        var now = Instant.now();
+        var now = clock.instant();
         var builder = new JcaX509v3CertificateBuilder(
                 name,
                 new BigInteger(120, RANDOM),

@@ -3,14 +3,19 @@ package dev.siaga.incident;
 import static dev.siaga.incident.OperatorProcess.soon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.wire.Validity;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.lab.SingleCity;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** A city for a packaged operator that a real quorum answers, over mutual TLS. */
 final class CityWithQuorum implements AutoCloseable {
@@ -63,10 +68,33 @@ final class CityWithQuorum implements AutoCloseable {
     }
 
     void awaitQuorum(String reachable) {
-        soon(() -> assertEquals(reachable, quorumReachable()));
+        soon(() -> assertEquals(reachable, quorumReachable().getStatus()));
     }
 
-    private String quorumReachable() {
+    /** Until the operator's metrics tell when these certificates end, as they are mounted now. */
+    void awaitEndsTold() {
+        Map.of("quorum-authority", "ca.crt", "quorum-client", "tls.crt")
+                .forEach((certificate, file) -> soon(() -> assertEquals(
+                        Validity.ofChain(Files.readString(certificates.resolve(file)))
+                                .map(Validity::until),
+                        endTold(certificate))));
+    }
+
+    private Optional<Instant> endTold(String certificate) throws IOException, InterruptedException {
+        String row = "siaga_certificate_not_after_timestamp_seconds{certificate=\"%s\"".formatted(certificate);
+        return operator.metrics()
+                .lines()
+                .filter(line -> line.startsWith(row))
+                .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' '))))
+                .map(seconds -> Instant.ofEpochSecond(seconds.longValue()))
+                .findFirst();
+    }
+
+    String quorumMessage() {
+        return quorumReachable().getMessage();
+    }
+
+    private Condition quorumReachable() {
         return city
                 .client()
                 .resources(FailoverPolicy.class)
@@ -78,8 +106,7 @@ final class CityWithQuorum implements AutoCloseable {
                 .stream()
                 .filter(condition -> condition.getType().equals("QuorumReachable"))
                 .findFirst()
-                .orElseThrow()
-                .getStatus();
+                .orElseThrow();
     }
 
     @Override

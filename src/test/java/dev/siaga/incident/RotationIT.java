@@ -1,6 +1,8 @@
 package dev.siaga.incident;
 
+import static dev.siaga.incident.OperatorProcess.soon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,9 +31,11 @@ class RotationIT {
 
             city.renewQuorumAuthority();
             city.awaitQuorum("False");
+            soon(() -> assertTrue(city.quorumMessage().contains("x509: "), city::quorumMessage));
 
             city.mount();
             city.awaitQuorum("True");
+            city.awaitEndsTold();
             assertEquals(pid, city.operator().pid());
         }
     }

@@ -10,6 +10,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer.Unreachable;
 import dev.siaga.adapter.wire.BoundedExchange;
 import dev.siaga.adapter.wire.HttpOutcome;
 import dev.siaga.adapter.wire.MalformedAnswer;
+import dev.siaga.adapter.wire.Validity;
 import dev.siaga.rules.words.Shortened;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -83,6 +84,11 @@ public class PatroniClient {
             case HttpOutcome.Replied(int status, byte[] _) when status == UNAVAILABLE -> new Answered<>(false);
             case HttpOutcome outcome -> answer(outcome, _ -> true);
         };
+    }
+
+    /** The certificate that it showed last. This asks nobody. */
+    public Optional<Validity> certificate(PatroniMember member) {
+        return connections.shownBy(member);
     }
 
     public PatroniAnswer<PatroniConfig> config(PatroniMember member) {

@@ -6,9 +6,13 @@ import io.vertx.core.VertxException;
 import java.io.IOException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.util.Arrays;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 
 /**
  * Why an exchange failed, in words that hold nothing of what the peer sent. Exceptions of a parser quote it, a greeting for one, and whoever names an
@@ -16,10 +20,24 @@ import java.util.stream.Stream;
  */
 public final class FailureText {
     private static final int DEEPEST = 20;
+    /** The alerts of TLS by which a peer refuses ours. */
+    private static final Pattern REFUSES_CERTIFICATE = Pattern.compile("fatal alert: (\\w*certificate|unknown_ca)");
 
     private FailureText() {}
 
+    /** All trouble with certificates begins with "x509", as in etcd and kubectl: Java has no common word for it. */
     public static String of(Throwable failure) {
+        String words = words(failure);
+        if (root(failure) instanceof CertificateExpiredException) {
+            return "x509: its certificate has ended (%s)".formatted(words);
+        }
+        boolean certificate = causes(failure).anyMatch(CertificateException.class::isInstance)
+                || root(failure) instanceof SSLException
+                        && REFUSES_CERTIFICATE.matcher(words).find();
+        return certificate ? "x509: " + words : words;
+    }
+
+    private static String words(Throwable failure) {
         Throwable root = root(failure);
         if (root instanceof NotSslRecordException) {
             return "what answers there doesn't speak TLS";

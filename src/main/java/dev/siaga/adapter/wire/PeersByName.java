@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -33,14 +34,22 @@ final class PeersByName extends X509ExtendedTrustManager {
 
     private final X509ExtendedTrustManager authority;
     private final Function<String, Optional<String>> names;
+    private final BiConsumer<String, Validity> shown;
 
-    private PeersByName(X509ExtendedTrustManager authority, Function<String, Optional<String>> names) {
+    private PeersByName(
+            X509ExtendedTrustManager authority,
+            Function<String, Optional<String>> names,
+            BiConsumer<String, Validity> shown) {
         this.authority = authority;
         this.names = names;
+        this.shown = shown;
     }
 
-    /** {@code names}: the DNS name of the peer at an address, without the cluster's domain, such as {@code db-0.db-pods.orders.svc}. */
-    static PeersByName of(String pem, Function<String, Optional<String>> names) {
+    /**
+     * @param names the DNS name of the peer at an address, without the cluster's domain, such as {@code db-0.db-pods.orders.svc}
+     * @param shown is told the address and the certificate of each peer, also of one that isn't trusted any more
+     */
+    static PeersByName of(String pem, Function<String, Optional<String>> names, BiConsumer<String, Validity> shown) {
         try {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
@@ -56,7 +65,7 @@ final class PeersByName extends X509ExtendedTrustManager {
                     .filter(X509ExtendedTrustManager.class::isInstance)
                     .map(X509ExtendedTrustManager.class::cast)
                     .findFirst()
-                    .map(manager -> new PeersByName(manager, names))
+                    .map(manager -> new PeersByName(manager, names, shown))
                     .orElseThrow();
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalArgumentException("the authority's certificate can't be read: " + e.getMessage(), e);
@@ -66,7 +75,9 @@ final class PeersByName extends X509ExtendedTrustManager {
     /** The platform compares the certificate with the address, unless it has the name of who is there. */
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        Optional<String> name = Optional.ofNullable(engine.getPeerHost()).flatMap(names);
+        Optional<String> address = Optional.ofNullable(engine.getPeerHost());
+        address.ifPresent(at -> Validity.ofChain(Arrays.stream(chain)).ifPresent(its -> shown.accept(at, its)));
+        Optional<String> name = address.flatMap(names);
         if (name.isPresent() && has(chain[0], name.get())) {
             SSLParameters parameters = engine.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm(WHATEVER_THE_ADDRESS);

@@ -9,6 +9,7 @@ import io.vertx.core.net.SSLOptions;
 import io.vertx.core.net.TrustOptions;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** TLS out of the PEM texts of a Secret, without files. */
@@ -45,8 +46,9 @@ public final class PemTls extends BaseTlsConfiguration {
     }
 
     /** For peers that are asked by their address and whose certificates may have only the DNS names that these addresses stand for. */
-    public PemTls knowing(String authority, Function<String, Optional<String>> names) {
-        return new PemTls(TrustOptions.wrap(PeersByName.of(authority, names)), key, protocols);
+    public PemTls knowing(
+            String authority, Function<String, Optional<String>> names, BiConsumer<String, Validity> shown) {
+        return new PemTls(TrustOptions.wrap(PeersByName.of(authority, names, shown)), key, protocols);
     }
 
     /** Shows a certificate of its own to peers that ask for one. */

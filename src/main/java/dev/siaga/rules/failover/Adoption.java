@@ -95,15 +95,15 @@ final class Adoption {
             return new Hold(
                     Reason.ADOPTION_AWAITS_CITIES,
                     orphaned(s, q)
-                            ? "the policy was deleted in %s, and no city streams from there: apply it there again, or promote another city by hand if that database is gone"
-                                    .formatted(q.epoch().orElseThrow().city())
+                            ? orphanedBy(q.epoch().orElseThrow())
                             : "the estate is not guarded yet: waiting for the operators of " + missing);
         }
         List<City> primaries = primaries(s, q);
         if (primaries.isEmpty()) {
             return new Hold(
                     Reason.ADOPTION_AWAITS_PRIMARY,
-                    "the estate is not guarded yet: waiting until one city runs a primary");
+                    "the estate is not guarded yet: waiting until one city runs a primary"
+                            + Silence.cause(s.evidence()));
         }
         if (primaries.size() > 1) {
             return new Hold(
@@ -113,6 +113,13 @@ final class Adoption {
         return OtherDatabase.notAdopted(q, primaries.getFirst())
                 .<FailoverDecision>map(why -> new Hold(Reason.OTHER_DATABASE, why))
                 .orElseGet(() -> adopt(s, primaries.getFirst(), epoch));
+    }
+
+    private static String orphanedBy(EpochRecord last) {
+        String why = last.retired()
+                ? "the policy was deleted in %s, and no city streams from there: apply it there again"
+                : "the permits are gone, and no city streams from %s: start its database and its operator";
+        return why.formatted(last.city()) + ", or promote another city by hand if that database is gone";
     }
 
     private static FailoverDecision adopt(Snapshot s, City primary, long epoch) {

@@ -149,10 +149,11 @@ public final class FailoverDecider {
             return new Hold(
                     Reason.AWAITING_LOCAL_PRIMARY,
                     "this city's Patroni has had no running primary for %d s; primacy is given up after %d s%s if another city can take it"
-                            .formatted(
-                                    seen.primaryMissingFor().toSeconds(),
-                                    limit.toSeconds(),
-                                    shortReigns == 0 ? "" : " (more than usual, for the last reign was short)"));
+                                    .formatted(
+                                            seen.primaryMissingFor().toSeconds(),
+                                            limit.toSeconds(),
+                                            shortReigns == 0 ? "" : " (more than usual, for the last reign was short)")
+                            + Silence.cause(seen));
         }
         Optional<String> passedOver = s.passedOver();
         if (passedOver.isPresent()) {
@@ -166,13 +167,15 @@ public final class FailoverDecider {
             return new Hold(
                     Reason.NO_SUCCESSOR,
                     "this city's Patroni has had no running primary for more than %d s, and no other city can take over: start a member here, or bring another city back"
-                            .formatted(limit.toSeconds()));
+                                    .formatted(limit.toSeconds())
+                            + Silence.cause(seen));
         }
         return new StepDown(
                 h.epoch(),
                 Reason.DATABASE_DOWN,
                 "this city's Patroni has had no running primary for %d s: giving up primacy"
-                        .formatted(seen.primaryMissingFor().toSeconds()));
+                                .formatted(seen.primaryMissingFor().toSeconds())
+                        + Silence.cause(seen));
     }
 
     private static FailoverDecision following(Snapshot s, Reachable q, Holder h) {
@@ -195,7 +198,9 @@ public final class FailoverDecider {
             return insteadOfFollowing.get();
         }
         if (s.evidence().settings().isEmpty()) {
-            return new Hold(Reason.LOCAL_CITY_UNOBSERVED, "no Patroni member of this city answers");
+            return new Hold(
+                    Reason.LOCAL_CITY_UNOBSERVED,
+                    "no Patroni member of this city answers" + Silence.cause(s.evidence()));
         }
         Estate.Upstream upstream = s.estate().upstreams().get(h.city());
         if (upstream == null) {

@@ -1,5 +1,7 @@
 package dev.siaga.adapter.patroni;
 
+import static java.time.temporal.ChronoUnit.DAYS;
+import static java.time.temporal.ChronoUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,6 +15,7 @@ import dev.siaga.adapter.patroni.PatroniAccess.ClientCertificate;
 import dev.siaga.adapter.patroni.PatroniAccess.Tls;
 import dev.siaga.adapter.patroni.PatroniAnswer.Answered;
 import dev.siaga.adapter.patroni.PatroniAnswer.Unreachable;
+import dev.siaga.adapter.wire.Validity;
 import dev.siaga.lab.CertificateAuthority;
 import dev.siaga.lab.Credentials;
 import io.quarkus.test.junit.QuarkusTest;
@@ -32,6 +35,7 @@ import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -155,6 +159,26 @@ class PatroniTlsTest {
                 Unreachable.class, ask(new CertificateAuthority("another"), Optional.of(authority.client("CN=siaga"))));
 
         assertFalse(answer.sent(), answer.reason());
+        assertTrue(answer.reason().startsWith("x509: "), answer.reason());
+    }
+
+    @Test
+    void a_members_certificate_is_known_before_it_ends_and_named_as_the_cause_afterwards() throws Exception {
+        Instant tomorrow = Instant.now().plus(1, DAYS).truncatedTo(SECONDS);
+        assertInstanceOf(Answered.class, askOneThatEndsAt(tomorrow));
+
+        var answer = assertInstanceOf(Unreachable.class, askOneThatEndsAt(tomorrow.minus(2, DAYS)));
+
+        assertTrue(answer.reason().startsWith("x509: its certificate has ended (NotAfter: "), answer.reason());
+    }
+
+    private PatroniAnswer<MemberStatus> askOneThatEndsAt(Instant end) throws Exception {
+        stop();
+        serve(authority.endingAt(end).server("member", List.of("127.0.0.1")));
+        var answer = ask(authority, Optional.of(authority.client("CN=siaga")));
+        var member = new PatroniMember(address(), new PatroniAccess(Optional.empty(), Optional.empty()));
+        assertEquals(Optional.of(end), client.certificate(member).map(Validity::until));
+        return answer;
     }
 
     @Test
@@ -202,7 +226,11 @@ class PatroniTlsTest {
     }
 
     private void serve(String name) throws Exception {
-        SSLContext context = contextOf(authority.server("member", List.of(name)));
+        serve(authority.server("member", List.of(name)));
+    }
+
+    private void serve(Credentials own) throws Exception {
+        SSLContext context = contextOf(own);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(context) {
             @Override

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.siaga.lab.City;
 import dev.siaga.lab.maker.Maker;
 import dev.siaga.lab.maker.MakersLog;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +47,29 @@ class PerconaIT extends FaultScenario {
         assertEquals(List.of(), lost());
         tell("percona-switchover");
         running().policies().withdrawMove();
+        awaitCertificatesTold();
+    }
+
+    /** Only here Patroni has certificates. */
+    private void awaitCertificatesTold() {
+        var operator = client(old())
+                .pods()
+                .inNamespace(OperatorInstall.NAMESPACE)
+                .list()
+                .getItems()
+                .getFirst();
+        var metrics = URI.create(
+                "http://%s:8080/q/metrics".formatted(operator.getStatus().getPodIP()));
+        List<String> rows = running().estate().members(old()).stream()
+                .map(member -> "siaga_certificate_not_after_timestamp_seconds{certificate=\"patroni\",member=\"%s\""
+                        .formatted(member.pod()))
+                .toList();
+
+        running().until("the metrics " + rows, PATIENCE, () -> {
+            try (var text = metrics.toURL().openStream()) {
+                return rows.stream().allMatch(new String(text.readAllBytes(), StandardCharsets.UTF_8)::contains);
+            }
+        });
     }
 
     /** The estate is whole with this primary, and is still when every operator has written again. */

@@ -45,7 +45,8 @@ class MissingFactsTest {
     @Test
     void a_standby_city_whose_members_are_silent_is_not_told_whom_to_follow() {
         assertEquals(
-                new Hold(Reason.LOCAL_CITY_UNOBSERVED, "no Patroni member of this city answers"),
+                new Hold(
+                        Reason.LOCAL_CITY_UNOBSERVED, "no Patroni member of this city answers; a is silent: timed out"),
                 in(BANDUNG).evidence(Given.silentSince(Given.NOW)).decision());
     }
 

@@ -9,6 +9,7 @@ import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.SURABAYA;
 import static dev.siaga.rules.failover.Reinstalled.decided;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SiagaLevel;
@@ -37,6 +38,7 @@ class UnguardedTest {
         given.beacon(permitless(BANDUNG, STANDBY, 1, 1000).standing(Beacon.Standing.SOUND.unsteady(true)));
 
         assertEquals(Standstill.WRITES, Standstill.of(given.snapshot(), given.decision()));
+        assertTrue(given.decision().message().startsWith("the permits are gone, and no city streams from jakarta"));
     }
 
     @Test
