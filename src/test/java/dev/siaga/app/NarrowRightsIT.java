@@ -19,6 +19,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The operator works where it is bound. Elsewhere it is refused, says what it lacks with the command that grants it, and
@@ -47,16 +49,16 @@ class NarrowRightsIT {
                 .filter(namespace -> !namespace.isMarkedForDeletion())
                 .map(namespace -> namespace.getMetadata().getName())
                 .filter(name -> !List.of(bound.namespace(), other.namespace()).contains(name))
-                .forEach(this::bindByAnotherName);
+                .forEach(name -> bind(name, "as-before"));
         everywhere =
                 admin.rbac().clusterRoleBindings().withName(EstateRights.ROLE).get();
         admin.resource(everywhere).delete();
     }
 
-    private void bindByAnotherName(String namespace) {
+    private void bind(String namespace, String name) {
         admin.resource(new RoleBindingBuilder()
                         .withNewMetadata()
-                        .withName("as-before")
+                        .withName(name)
                         .withNamespace(namespace)
                         .endMetadata()
                         .withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", EstateRights.ROLE)
@@ -94,12 +96,13 @@ class NarrowRightsIT {
     }
 
     /** As {@code kubectl delete -f} does it, or the deletion of the namespace. */
-    @Test
-    void a_policy_can_be_deleted_together_with_the_operators_rights() {
-        OperatorCity.running().run(EstateRights.grant(other.namespace(), OPERATORS));
+    @ParameterizedTest
+    @ValueSource(strings = {"siaga-estates", "siaga-helm"})
+    void a_policy_can_be_deleted_together_with_the_operators_rights(String binding) {
+        bind(other.namespace(), binding);
         var fence = new SampleFence(other);
         fence.setUp();
-        var rights = admin.rbac().roleBindings().inNamespace(other.namespace()).withName("siaga-estates");
+        var rights = admin.rbac().roleBindings().inNamespace(other.namespace()).withName(binding);
         soon().until(() -> !rights.get().getFinalizers().isEmpty());
 
         rights.delete();
@@ -111,7 +114,7 @@ class NarrowRightsIT {
 
     @Test
     void a_deletion_says_that_it_lacks_rights_of_another_name_and_ends_when_they_are_back() {
-        bindByAnotherName(other.namespace());
+        bind(other.namespace(), "as-before");
         var fence = new SampleFence(other);
         fence.setUp();
         other.primary(etcd, 1, "bandung");
