@@ -263,6 +263,9 @@ class CityWatchIT {
                                     """.formatted(record.url()))
                             .build())
                     .create();
+            // Where no city has a permit, the estate counts as not guarded.
+            String permitted = with(sample.beacon("bandung", "PRIMARY"), ",\"permitEpoch\":1");
+            quorum().put(sample.key().beaconKey("bandung"), permitted);
             soon().until(() -> "Siaga 2".equals(policy().level()));
 
             // Nobody holds primacy, and of the cities that live Jakarta is the first: it speaks.
