@@ -135,7 +135,7 @@ check: jdk ## Formatting, compiler warnings, architecture rules, licences of wha
 	@$(MAKE) --no-print-directory crds-fresh bundle-fresh workflows scripts
 
 .PHONY: test-unit
-test-unit: jdk ## The tests that need no processes (under a minute)
+test-unit: jdk ## The tests that need no processes (about three minutes)
 	$(MVN) test
 
 # $(1): options of Maven; $(2): variables of what judges the rights; $(3): more tools that these tests need. All are installed first, since the tests' sandbox has no network.
