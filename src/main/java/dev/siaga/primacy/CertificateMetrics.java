@@ -3,7 +3,6 @@ package dev.siaga.primacy;
 import dev.siaga.adapter.etcd.QuorumCertificates;
 import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniClient;
-import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.wire.Validity;
 import dev.siaga.city.PatroniMembers;
 import dev.siaga.estate.EstateRegistry;
@@ -21,7 +20,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -75,16 +73,21 @@ class CertificateMetrics {
     }
 
     private void ofPatroni(LocalCity city, Map<Tags, Validity> all) {
-        for (Pod pod : members.pods(city).orElse(List.of())) {
-            Optional<PatroniMember> member = members.member(city, pod);
-            member.flatMap(patroni::certificate)
+        List<Pod> pods = members.pods(city).orElse(List.of());
+        for (Pod pod : pods) {
+            members.member(city, pod)
+                    .flatMap(patroni::certificate)
                     .ifPresent(shown -> all.put(
                             tags("patroni", city.namespace(), pod.getMetadata().getName()), shown));
-            member.flatMap(one -> one.access().tls())
-                    .flatMap(PatroniAccess.Tls::client)
-                    .flatMap(own -> Validity.ofChain(own.certificate()))
-                    .ifPresent(own -> all.put(tags("patroni-client", city.namespace(), ""), own));
         }
+        // All members are shown the same one.
+        pods.stream()
+                .flatMap(pod -> members.member(city, pod).stream())
+                .findFirst()
+                .flatMap(any -> any.access().tls())
+                .flatMap(PatroniAccess.Tls::client)
+                .flatMap(own -> Validity.ofChain(own.certificate()))
+                .ifPresent(own -> all.put(tags("patroni-client", city.namespace(), ""), own));
     }
 
     /** Prometheus wants the same labels in all rows. It drops the empty ones. */

@@ -1,18 +1,14 @@
 package dev.siaga.adapter.wire;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -53,10 +49,8 @@ final class PeersByName extends X509ExtendedTrustManager {
         try {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
-            Collection<? extends Certificate> all = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
             int number = 0;
-            for (Certificate one : all) {
+            for (Certificate one : PemTls.certificates(pem)) {
                 trusted.setCertificateEntry("authority-" + number++, one);
             }
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");

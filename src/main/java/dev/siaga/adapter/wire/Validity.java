@@ -1,10 +1,7 @@
 package dev.siaga.adapter.wire;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
@@ -23,8 +20,7 @@ public record Validity(Instant from, Instant until) {
     /** The same from PEM. Empty for a text that is no certificate. */
     public static Optional<Validity> ofChain(String pem) {
         try {
-            var text = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
-            return ofChain(CertificateFactory.getInstance("X.509").generateCertificates(text).stream());
+            return ofChain(PemTls.certificates(pem).stream());
         } catch (CertificateException _) {
             return Optional.empty();
         }

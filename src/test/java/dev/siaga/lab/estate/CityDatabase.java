@@ -1,6 +1,5 @@
 package dev.siaga.lab.estate;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
@@ -63,8 +62,7 @@ record CityDatabase(RunningEstate running, City city) {
         String members = "statefulset/orders-db-" + city;
         kubectl("scale", members, "--replicas=0");
         kubectl("wait", "--for=delete", "pods", "--selector=cluster-name=orders-db", "--timeout=2m");
-        var outcome = Command.attempt(upgrade);
-        assertEquals(0, outcome.exitCode(), outcome.output());
+        Command.run(upgrade);
         kubectl("annotate", "endpoints,configmaps", "--selector=cluster-name=orders-db", "initialize-", "history-");
         kubectl("scale", members, "--replicas=1"); // an empty member could be first, and make a new database
         running.until(
