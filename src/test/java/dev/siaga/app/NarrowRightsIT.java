@@ -1,6 +1,6 @@
 package dev.siaga.app;
 
-import static dev.siaga.app.SampleEstate.soon;
+import static dev.siaga.app.SampleEstate.afterAnotherTry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -83,15 +83,16 @@ class NarrowRightsIT {
         }
         String grant = EstateRights.grant(other.namespace(), OPERATORS);
 
-        soon().untilAsserted(() -> assertNotNull(bound.service("orders-rw")));
+        afterAnotherTry().untilAsserted(() -> assertNotNull(bound.service("orders-rw")));
         other.awaitRefused(grant);
         assertNull(other.service("orders-rw"));
         assertEquals(Optional.empty(), bound.applied().map(Condition::getMessage));
 
         OperatorCity.running().run(grant);
 
-        soon().untilAsserted(() -> assertNotNull(other.service("orders-rw")));
-        soon().untilAsserted(
+        afterAnotherTry().untilAsserted(() -> assertNotNull(other.service("orders-rw")));
+        afterAnotherTry()
+                .untilAsserted(
                         () -> assertEquals("True", other.applied().orElseThrow().getStatus()));
     }
 
@@ -103,7 +104,7 @@ class NarrowRightsIT {
         var fence = new SampleFence(other);
         fence.setUp();
         var rights = admin.rbac().roleBindings().inNamespace(other.namespace()).withName(binding);
-        soon().until(() -> !rights.get().getFinalizers().isEmpty());
+        afterAnotherTry().until(() -> !rights.get().getFinalizers().isEmpty());
 
         rights.delete();
         other.policy("orders").delete();
@@ -118,7 +119,7 @@ class NarrowRightsIT {
         var fence = new SampleFence(other);
         fence.setUp();
         other.primary(etcd, 1, "bandung");
-        soon().until(() -> other.policy("orders").get().getStatus().epoch() == 1);
+        afterAnotherTry().until(() -> other.policy("orders").get().getStatus().epoch() == 1);
         admin.rbac()
                 .roleBindings()
                 .inNamespace(other.namespace())

@@ -164,15 +164,19 @@ public record SampleEstate(KubernetesClient admin, String namespace) {
     }
 
     void awaitRefused(String words) {
-        soon().untilAsserted(() -> {
+        afterAnotherTry().untilAsserted(() -> {
             Condition applied = applied().orElseThrow();
             assertEquals("False", applied.getStatus());
             assertTrue(applied.getMessage().contains(words), applied::getMessage);
         });
     }
 
-    /** Whatever is refused is tried again within a minute, and may show what is refused next. */
     static ConditionFactory soon() {
+        return await().ignoreException(NullPointerException.class).atMost(SOON);
+    }
+
+    /** Whatever is refused is tried again within a minute, and may show what is refused next. */
+    static ConditionFactory afterAnotherTry() {
         return await().ignoreExceptions().atMost(SOON.multipliedBy(2)).pollInterval(Duration.ofMillis(200));
     }
 
