@@ -6,6 +6,7 @@ import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.LeaseState;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
+import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
 import java.time.Duration;
@@ -71,6 +72,12 @@ final class EtcdPort implements Etcd {
     @Override
     public QuorumAnswer<List<List<KeyValue>>> read(List<Operation> questions, Duration within) {
         return ask(() -> etcd.read(questions), true, within);
+    }
+
+    /** The own member is taken to have all that is agreed on: that dates a renewal as early as can be. */
+    @Override
+    public Optional<Revision> reached(Duration within) {
+        return etcd.down[city] || etcd.frozen[city] ? Optional.empty() : Optional.of(etcd.revision());
     }
 
     @Override

@@ -83,6 +83,7 @@ final class Operator {
                 mutant.recalls(Optional.ofNullable(city.kube.statusQuorum)));
         process.every(LOOK, () -> !looked || replica.lookDue(), this::look);
         process.every(READ, replica::read);
+        process.spawn(() -> process.repeat(LOOK, runtime().sight()::wantsGlimpse, replica::glimpse));
         if (estate.scenario.commits().synchronous()) {
             process.every(LOOK, replica::measure);
         }

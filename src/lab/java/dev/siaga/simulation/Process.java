@@ -85,12 +85,17 @@ final class Process implements OperatorClock {
     void every(long period, BooleanSupplier due, Runnable turn) {
         spawn(() -> {
             world.running.sleep(world.between(0, period));
-            while (true) {
-                long began = world.now();
-                once(turn);
-                world.running.sleep(Math.max(0, period - (world.now() - began)), period, due);
-            }
+            repeat(period, due, turn);
         });
+    }
+
+    /** The same in the task that runs, from now on. */
+    void repeat(long period, BooleanSupplier due, Runnable turn) {
+        while (true) {
+            long began = world.now();
+            once(turn);
+            world.running.sleep(Math.max(0, period - (world.now() - began)), period, due);
+        }
     }
 
     /** A turn without an answer of the API server is over, and the next one comes. */

@@ -10,7 +10,6 @@ import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** What the quorum said of one estate at the last look, and for how long this replica has seen what it sees, on its own clock. */
 public final class QuorumSight {
@@ -29,6 +28,7 @@ public final class QuorumSight {
     private final OperatorClock clock;
     private final PositionArrivals arrivals;
     private final WriteSight writes;
+    private final RenewalSight renewals;
     private final long started;
     private volatile QuorumReading reading = QuorumReading.EMPTY;
     private Optional<Revision> readingRevision = Optional.empty();
@@ -41,12 +41,6 @@ public final class QuorumSight {
     private int firstQuestions = FIRST_QUESTIONS;
 
     private long lostAt;
-    private long renewalRevision;
-    private long renewalSeenAt;
-    private long heardAt;
-    /** When the first question was begun since the last answer. */
-    private OptionalLong askedFirst = OptionalLong.empty();
-
     private long goneEpoch;
     private long goneSince;
     private boolean setBack;
@@ -59,11 +53,10 @@ public final class QuorumSight {
         this.clock = clock;
         this.arrivals = new PositionArrivals(clock::nanoTime);
         this.writes = new WriteSight(clock);
+        this.renewals = new RenewalSight(clock);
         this.started = clock.nanoTime();
         this.readAt = started;
         this.lostAt = started;
-        this.renewalSeenAt = started;
-        this.heardAt = started;
     }
 
     QuorumReading reading() {
@@ -102,7 +95,17 @@ public final class QuorumSight {
 
     /** A question is begun, and waits for its answer. */
     public synchronized void asked(long at) {
-        askedFirst = OptionalLong.of(askedFirst.orElse(at));
+        renewals.asked(at);
+    }
+
+    /** Whether the majority takes so long to answer that one member should be asked how far it has come. */
+    public synchronized boolean wantsGlimpse() {
+        return renewals.wantsGlimpse();
+    }
+
+    /** A member has just said that, without asking the others. It only dates what a majority tells later. */
+    public synchronized void glimpsed(Revision reached) {
+        renewals.glimpsed(reached);
     }
 
     /**
@@ -137,30 +140,12 @@ public final class QuorumSight {
             setBack = true;
             setBackAt = clock.nanoTime();
         }
-        if (said.epochRevision() != renewalRevision) {
-            renewalRevision = said.epochRevision();
-            renewalSeenAt = clock.nanoTime();
-            heardAt = suspected(said) ? heardAt : beforeAll(askedAt);
+        if (renewals.said(askedAt, revision, said)) {
             said.epoch().filter(_ -> said.holder().isPresent()).ifPresent(arrivals::renewed);
         }
-        askedFirst = OptionalLong.empty();
         trusted().ifPresent(this::remember);
         seeHolder(said);
         return true;
-    }
-
-    /**
-     * While the quorum chooses another leader, an answer takes seconds, or none comes: the next may tell of a renewal from before all questions that
-     * wait. Who was away for longer can't go by that.
-     */
-    private long beforeAll(long askedAt) {
-        long first = askedFirst.orElse(askedAt);
-        return askedAt - first > 0 && askedAt - first <= ELECTION.toNanos() ? first : askedAt;
-    }
-
-    /** Another city wrote that, and it is no sign of life of the holder's. A renewal may lie just before it: the fence counts from here all the same. */
-    private static boolean suspected(QuorumReading said) {
-        return said.epoch().filter(epoch -> epoch.receipts().suspected()).isPresent();
     }
 
     private boolean anotherThanRemembered(Revision first) {
@@ -177,7 +162,7 @@ public final class QuorumSight {
         outwaited = !setBack;
         setBackAt = clock.nanoTime();
         goneEpoch = 0;
-        renewalRevision = -1;
+        renewals.forget();
     }
 
     /** What the quorum says counts again when every city speaks at a time when nothing of before the restore can be left. */
@@ -237,7 +222,7 @@ public final class QuorumSight {
                         reading.epoch(),
                         reading.beacons(),
                         holderGoneFor(),
-                        since(renewalSeenAt),
+                        renewals.age(),
                         view(),
                         arrivals.knownFor(timing.resolution())));
     }
@@ -264,7 +249,7 @@ public final class QuorumSight {
      * dead holder by its lease, and users don't wait for that to feel it.
      */
     public synchronized Duration holderSilentFor() {
-        return reading.epoch().isEmpty() ? Duration.ZERO : since(heardAt);
+        return reading.epoch().isEmpty() ? Duration.ZERO : renewals.silence();
     }
 
     private Duration since(long nanos) {

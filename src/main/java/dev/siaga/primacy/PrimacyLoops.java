@@ -100,6 +100,7 @@ public class PrimacyLoops {
         loops = List.of(
                 new Loop("observer", LOOK_TURN, this::look).start(),
                 new Loop("quorum-reader", READ_EVERY, reader::readAll).start(),
+                new Loop("quorum-glimpse", TURN, reader::glimpse).start(),
                 new Loop("keeper", TURN, () -> rounds.turn(estates.all())).start(),
                 new Loop("news", NEWS_EVERY, news::look).start(),
                 new Loop("ways", TURN, () -> estates.all().forEach(ways::look)).start());

@@ -35,6 +35,7 @@ import java.util.function.Function;
 @Singleton
 public class QuorumReader {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration GLIMPSE = Duration.ofSeconds(1);
     private static final int SILENT_LOOKS = 2;
     private static final Duration LONGEST_APART = Duration.ofMinutes(10);
     private static final Duration SHORTEST_APART = Duration.ofSeconds(2);
@@ -188,6 +189,21 @@ public class QuorumReader {
         int namespace = key.indexOf('/', EstateKey.ROOT.length());
         int policy = namespace < 0 ? -1 : key.indexOf('/', namespace + 1);
         return policy < 0 ? key : key.substring(0, policy + 1);
+    }
+
+    /**
+     * A city that is lost may take the quorum's leader with it. Its last renewal is then read only after the election,
+     * and the wait for its fence would begin seconds late. So this runs beside the reads.
+     */
+    public void glimpse() {
+        List<EstateRuntime> waiting = estates.all().stream()
+                .filter(estate -> estate.sight().wantsGlimpse())
+                .toList();
+        if (!waiting.isEmpty()) {
+            etcd.reached(GLIMPSE)
+                    .ifPresent(
+                            reached -> waiting.forEach(estate -> estate.sight().glimpsed(reached)));
+        }
     }
 
     /** Reads one estate now, after an act that changed it. */

@@ -67,6 +67,7 @@ class QuorumRolesIT extends CitiesAtShippedQuorum {
             assertTrue(wrote(city, new Operation.Delete(ESTATE.sharedPrefix() + "incidents/heads/1")));
             assertTrue(answered(operator.range("/siaga/", WITHIN)).stream()
                     .anyMatch(pair -> pair.key().equals(ESTATE.beaconKey("bandung"))));
+            assertTrue(operator.reached(WITHIN).isPresent(), city + " asks its own member alone");
             assertTrue(wrote(city, new Operation.Delete(ESTATE.beaconKey(city.name()))), city + " leaves");
             assertTrue(wrote(city, beacon(city, city)));
         }

@@ -214,6 +214,10 @@ public final class Replica {
         reader.readAll();
     }
 
+    public void glimpse() {
+        reader.glimpse();
+    }
+
     public void refresh() {
         reader.refresh(runtime);
     }

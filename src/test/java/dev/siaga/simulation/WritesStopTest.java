@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.Spread;
+import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
 import java.util.ArrayList;
@@ -21,16 +22,39 @@ class WritesStopTest {
     /** What the winner needs beyond the time in which the old primary certainly stops: it wins, is promoted, and opens. */
     private static final double TO_TAKE_OVER = 0.8;
 
+    /** Until a question has waited so long that the own member is asked. */
+    private static final double TO_GLIMPSE = 0.7;
+
     private static final double A_PLANNED_MOVE = 2.8;
 
     @Test
     void after_a_power_cut_hardly_longer_than_the_old_primary_may_go_on() {
-        var stopped = median((estate, old) -> old.power(false));
+        assertBeyondTheFence(TO_TAKE_OVER, median((estate, old) -> old.power(false)));
+    }
 
+    /** Nobody has read its last renewal then, and nobody can until the election is over. */
+    @Test
+    void nor_much_longer_if_the_leader_of_the_quorum_goes_with_it_just_after_a_renewal() {
+        var stopped = median((estate, old) -> {
+            while (estate.etcd.leader() != old.index) {
+                estate.etcd.elect(estate.etcd.leader());
+            }
+            var before = estate.etcd.pair(Replica.KEY.epochKey());
+            while (estate.etcd.pair(Replica.KEY.epochKey()).equals(before)) {
+                estate.world.run(estate.world.now() + World.MS);
+            }
+            old.power(false);
+        });
+
+        assertBeyondTheFence(TO_TAKE_OVER + TO_GLIMPSE, stopped);
+    }
+
+    private static void assertBeyondTheFence(double most, double stopped) {
         var timing = estate(1).scenario.timing();
         double certain =
                 timing.lease().plus(timing.fenceGrace(new Evidence.Blind(""))).toMillis() / 1000.0;
-        assertTrue(stopped < certain + TO_TAKE_OVER, () -> stopped + " s, and " + certain + " s are certain");
+
+        assertTrue(stopped < certain + most, () -> stopped + " s, and " + certain + " s are certain");
     }
 
     @Test

@@ -36,6 +36,14 @@ public interface Etcd {
 
     QuorumAnswer<Optional<KeyValue>> get(String key, Duration within);
 
+    /**
+     * How far the own city's member has come. This is the one read that needs no majority: it answers during an
+     * election too, and may be far behind. Empty if that member doesn't say it.
+     */
+    default Optional<Revision> reached(Duration within) {
+        return Optional.empty();
+    }
+
     /** One transaction, sent to a second member only when the first certainly never saw it. A put under a lease that is gone is refused as a whole. */
     QuorumAnswer<TxnResult> txn(Txn txn, Duration within);
 

@@ -116,6 +116,23 @@ final class EtcdCalls {
         return answers;
     }
 
+    /**
+     * Asks the first member alone. The order of the members stays: one that is cut off from the others answers this,
+     * and nothing else.
+     */
+    Optional<Revision> reached(Duration within) {
+        var call = new Call<>(
+                "kv",
+                "range",
+                Encoding.key("/siaga/").put("serializable", true),
+                answer -> new Outcome.Done<>(true, Decoding.revision(answer)),
+                true);
+        return send(endpoints.all().getFirst(), call, login.token(), System.nanoTime() + within.toNanos())
+                        instanceof Outcome.Done<Boolean> done
+                ? Optional.of(done.revision())
+                : Optional.empty();
+    }
+
     private static <T> QuorumAnswer<T> unavailable(List<String> failures, boolean sent) {
         return new QuorumAnswer.Unavailable<>(failures.isEmpty() ? "no time left" : String.join("; ", failures), sent);
     }

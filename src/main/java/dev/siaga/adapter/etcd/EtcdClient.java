@@ -96,6 +96,11 @@ public class EtcdClient implements Etcd {
     }
 
     @Override
+    public Optional<Revision> reached(Duration within) {
+        return calls.reached(within);
+    }
+
+    @Override
     public QuorumAnswer<TxnResult> txn(Txn txn, Duration within) {
         return calls.ask(new Call<>("kv", "txn", Encoding.txn(txn), done(Decoding::txn), false), within);
     }

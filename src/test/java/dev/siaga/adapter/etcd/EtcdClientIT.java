@@ -241,6 +241,7 @@ class EtcdClientIT {
         assertFalse(read.ambiguous());
         assertTrue(took.compareTo(within.plusSeconds(1)) < 0, "took " + took);
         assertInstanceOf(Unavailable.class, write);
+        assertTrue(client.reached(WITHIN).isPresent(), "but for how far the own member has come");
     }
 
     @Test
