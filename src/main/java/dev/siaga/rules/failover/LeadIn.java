@@ -23,44 +23,87 @@ final class LeadIn {
 
     /** What is left to do; empty once the successor has everything, and where that can't be had. */
     static Optional<FailoverDecision> before(Snapshot s, Reachable q, EpochRecord record, City to) {
-        Optional<String> successor = Receiving.leading(q, to);
-        Optional<Evidence.Awaited> awaited = s.evidence()
-                .settings()
-                .map(Evidence.Settings::awaited)
-                .filter(now -> !now.byPatroni() && (now.ours() || now.names().isEmpty()));
-        Set<String> streaming = s.evidence()
-                .running(Member.Role.PRIMARY)
-                .map(primary -> primary.followers().caughtUp())
-                .orElse(Set.of());
-        boolean synchronous = s.estate().commits().synchronous();
-        if (awaited.isEmpty()
-                || successor.filter(streaming::contains).isEmpty()
-                || !Receiving.apart(s, q)
-                || Synchrony.shared(s, record.receipts()).isPresent()
-                || Receiving.startsSoon(s)
-                || synchronous && !record.receipts().waits()) {
+        if (lasting(s, q, record).isPresent()) {
             return Optional.empty();
         }
-        int needed = synchronous ? Receipts.needed(s.estate().cities().size()) : 1;
-        List<City> chosen = Stream.concat(Stream.of(to), Receiving.others(s).filter(city -> !city.equals(to)))
-                .filter(city ->
-                        Receiving.leading(q, city).filter(streaming::contains).isPresent())
-                .limit(needed)
-                .toList();
+        Evidence.Awaited awaited = s.evidence().settings().orElseThrow().awaited();
+        Optional<String> passing = passing(s, q, record, to);
+        if (passing.isPresent()) {
+            // It has begun a moment ago: one look that shows less mustn't cost the move seconds without writes.
+            return passing.filter(_ -> awaited.ours() && s.streams().named().compareTo(PATIENCE) < 0)
+                    .map(why -> new Hold(Reason.SWITCHING, "waiting a moment: " + why));
+        }
+        List<City> chosen = chosen(s, q, to);
         String names = Receiving.names(
-                needed,
+                needed(s),
                 chosen.stream()
                         .flatMap(city -> Receiving.leading(q, city).stream())
                         .toList());
-        if (chosen.size() < needed || synchronous && !known(q, record, chosen)) {
-            return Optional.empty();
-        }
-        return awaited.get().names().filter(names::equals).isEmpty()
+        return awaited.names().filter(names::equals).isEmpty()
                 ? Optional.of(new AwaitReceipts(
                         Optional.of(names),
                         Reason.SWITCHING,
                         "commits wait for %s, so that it has all of them when this city stops".formatted(to)))
                 : proved(s, q, record, to, chosen);
+    }
+
+    /** What is added to the news of a demotion: nothing, or why writes stop for longer. */
+    static String skipped(Snapshot s, Reachable q, EpochRecord record, City to) {
+        return done(s, record, to)
+                ? ""
+                : "; writes stop until this database runs again, because "
+                        + lasting(s, q, record)
+                                .or(() -> passing(s, q, record, to))
+                                .orElse(to + " hasn't shown in time that it has every commit");
+    }
+
+    private static Optional<String> lasting(Snapshot s, Reachable q, EpochRecord record) {
+        boolean free = s.evidence()
+                .settings()
+                .map(Evidence.Settings::awaited)
+                .filter(now -> !now.byPatroni() && (now.ours() || now.names().isEmpty()))
+                .isPresent();
+        if (!free) {
+            return Optional.of("somebody else sets synchronous_standby_names");
+        }
+        if (s.estate().commits().synchronous() && !record.receipts().waits()) {
+            return Optional.of("the estate isn't synchronous yet");
+        }
+        return Synchrony.namesake(s, q)
+                .or(() -> Synchrony.shared(s, record.receipts()))
+                .map(name -> "two members have the name " + name);
+    }
+
+    private static Optional<String> passing(Snapshot s, Reachable q, EpochRecord record, City to) {
+        List<City> chosen = chosen(s, q, to);
+        if (!chosen.contains(to)) {
+            return Optional.of("the leader of " + to + " isn't seen to stream from this city");
+        }
+        if (Receiving.startsSoon(s)) {
+            return Optional.of("a member of this city is starting");
+        }
+        return chosen.size() < needed(s) || s.estate().commits().synchronous() && !known(q, record, chosen)
+                ? Optional.of("too few cities are known to receive commits")
+                : Optional.empty();
+    }
+
+    /** For whom commits are to wait: the successor first. */
+    private static List<City> chosen(Snapshot s, Reachable q, City to) {
+        Set<String> streaming = s.evidence()
+                .running(Member.Role.PRIMARY)
+                .map(primary -> primary.followers().caughtUp())
+                .orElse(Set.of());
+        return Stream.concat(Stream.of(to), Receiving.others(s).filter(city -> !city.equals(to)))
+                .filter(city ->
+                        Receiving.leading(q, city).filter(streaming::contains).isPresent())
+                .limit(needed(s))
+                .toList();
+    }
+
+    private static int needed(Snapshot s) {
+        return s.estate().commits().synchronous()
+                ? Receipts.needed(s.estate().cities().size())
+                : 1;
     }
 
     /** Whether the one that would be primary there has each acknowledged write, and no other one has to be asked. */

@@ -64,7 +64,8 @@ final class PlannedMove {
                         request.id(),
                         Reason.SWITCHING,
                         "switchover %s: demoting this city's primary cleanly, then %s takes over"
-                                .formatted(request.id(), request.to())));
+                                        .formatted(request.id(), request.to())
+                                + LeadIn.skipped(s, q, record, request.to())));
     }
 
     /** Back to the preferred city, once: only when nothing stands in the way, so that it waits in silence. */

@@ -7,6 +7,7 @@ import static dev.siaga.rules.failover.Given.SURABAYA;
 import static dev.siaga.rules.failover.SynchronousGiven.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.FailoverDecision.AwaitReceipts;
 import dev.siaga.rules.failover.FailoverDecision.Contend;
@@ -67,19 +68,18 @@ class LeadInTest {
     }
 
     @Test
-    void a_move_that_cant_have_it_goes_on_without() {
-        assertInstanceOf(
-                Demote.class,
-                decision(
-                        asked(Receipts.NONE, Optional.of(BANDUNGS)),
-                        counted(1001, LeadIn.PATIENCE),
-                        Estate.Commits.ALONE));
-        assertInstanceOf(
-                Demote.class,
-                decision(
-                        asked(Receipts.NONE, Optional.empty(), Set.of("surabaya-0")),
-                        Streams.UNKNOWN,
-                        Estate.Commits.ALONE));
+    void a_move_that_cant_have_it_goes_on_without_and_says_why() {
+        Given unseen = asked(Receipts.NONE, Optional.of(BANDUNGS), Set.of("surabaya-0"));
+
+        assertGoesOn("in time", asked(Receipts.NONE, Optional.of(BANDUNGS)), counted(1001, LeadIn.PATIENCE));
+        assertGoesOn("to stream", asked(Receipts.NONE, Optional.empty(), Set.of("surabaya-0")), Streams.UNKNOWN);
+        assertGoesOn("to stream", unseen, counted(1000, LeadIn.PATIENCE));
+        assertInstanceOf(Hold.class, decision(unseen, counted(1000, Duration.ZERO), Estate.Commits.ALONE), "too soon");
+    }
+
+    private static void assertGoesOn(String why, Given given, Streams streams) {
+        var demote = assertInstanceOf(Demote.class, decision(given, streams, Estate.Commits.ALONE));
+        assertTrue(demote.message().contains(why), demote::message);
     }
 
     @Test
@@ -102,7 +102,7 @@ class LeadInTest {
                 .beacon(Given.beacon(SURABAYA, Beacon.Role.STANDBY, 1000)
                         .receiving(Optional.of(inSurabaya), Optional.empty()));
 
-        assertInstanceOf(Demote.class, decision(given, Streams.UNKNOWN, Estate.Commits.ALONE));
+        assertGoesOn("two members have the name " + inSurabaya, given, Streams.UNKNOWN);
     }
 
     /** Patroni's own synchronous mode, Percona's operator, or a user: what they have set stays. */
@@ -113,7 +113,7 @@ class LeadInTest {
         var theirs = new Evidence.Awaited(Optional.ofNullable(names), false, byPatroni);
         Evidence look = SynchronousGiven.lookAwaiting(given.snapshot().evidence(), theirs);
 
-        assertInstanceOf(Demote.class, decision(given.evidence(look), Streams.UNKNOWN, Estate.Commits.ALONE));
+        assertGoesOn("somebody else sets synchronous_standby_names", given.evidence(look), Streams.UNKNOWN);
     }
 
     /** Until nobody else can be counted any more, another city may have a commit alone. */
