@@ -131,6 +131,13 @@ public class EstateRegistry {
         });
     }
 
+    /** Both watches call this. If one read a policy before it had the lock, it could undo the other's newer one. */
+    private synchronized void refreshAll(String namespace) {
+        if (policies != null) {
+            in(policies, namespace).forEach(this::refresh);
+        }
+    }
+
     private synchronized void refresh(FailoverPolicy policy) {
         EstateKey key = EstateKey.of(policy);
         EstateMapping.Mapped mapped = secondInNamespace(policy)
@@ -235,10 +242,7 @@ public class EstateRegistry {
         }
 
         private void changed(T object) {
-            if (policies == null) {
-                return;
-            }
-            in(policies, object.getMetadata().getNamespace()).forEach(EstateRegistry.this::refresh);
+            refreshAll(object.getMetadata().getNamespace());
         }
     }
 }
