@@ -1,6 +1,6 @@
 package dev.siaga.app;
 
-import static org.awaitility.Awaitility.await;
+import static dev.siaga.app.SampleEstate.afterAnotherTry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -15,10 +15,8 @@ import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,9 +99,10 @@ class RefusedWritesIT {
         awaitRefused("ServiceSLO", "api", "the Incident of blind/jakarta/");
 
         sample.primary(etcd, 2, "surabaya");
-        soon().untilAsserted(() -> assertEquals("10.30.254.10:5432", sample.target("orders-rw")));
-        soon().untilAsserted(() ->
-                assertEquals(2, sample.policy("orders").get().getStatus().epoch(), "the operator goes on deciding"));
+        afterAnotherTry().untilAsserted(() -> assertEquals("10.30.254.10:5432", sample.target("orders-rw")));
+        afterAnotherTry()
+                .untilAsserted(() -> assertEquals(
+                        2, sample.policy("orders").get().getStatus().epoch(), "the operator goes on deciding"));
         assertNull(sample.service("orders-rw"));
 
         rule.close();
@@ -116,7 +115,7 @@ class RefusedWritesIT {
     }
 
     private void awaitRefused(String kind, String name, String what) {
-        soon().untilAsserted(() -> {
+        afterAnotherTry().untilAsserted(() -> {
             Map<?, ?> applied = applied(kind, name);
             assertEquals("False Refused", applied.get("status") + " " + applied.get("reason"));
             String message = applied.get("message").toString();
@@ -125,7 +124,8 @@ class RefusedWritesIT {
     }
 
     private void awaitApplied(String kind, String name) {
-        soon().untilAsserted(() -> assertEquals("True", applied(kind, name).get("status"), () -> kind + " " + name));
+        afterAnotherTry()
+                .untilAsserted(() -> assertEquals("True", applied(kind, name).get("status"), () -> kind + " " + name));
     }
 
     private Map<?, ?> applied(String kind, String name) {
@@ -139,10 +139,5 @@ class RefusedWritesIT {
                         .filter(condition -> "Applied".equals(condition.get("type")))
                         .findFirst()
                         .orElseThrow();
-    }
-
-    /** Whatever is refused is tried again within a minute, and may show what is refused next. */
-    private static ConditionFactory soon() {
-        return await().ignoreExceptions().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(200));
     }
 }
