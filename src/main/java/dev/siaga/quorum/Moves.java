@@ -141,11 +141,13 @@ public class Moves {
 
     /**
      * Notes what this city alone had when it lost primacy; {@code holder} is the epoch that it is to follow. It is told once: a rewind leaves nothing
-     * to count. True when it is written down, now or before.
+     * to count. True when it is written down, now or before. A planned move loses nothing: if the permit still says
+     * primary after one, it comes from a backup, and what this city has by now comes from the new primary.
      */
     public boolean diverged(EstateRuntime estate, long holder, Divergence divergence) {
         return stored(estate, lostIn(estate, holder))
                 .filter(at -> at.move().toldByOldPrimary()
+                        || Reason.SWITCHED_OVER.word().equals(at.move().reason())
                         || etcd.applied(
                                 Txn.when(at.unchanged(estate.key()))
                                         .then(put(estate, at.move().diverged(divergence))),

@@ -112,6 +112,15 @@ class MovesTest {
     }
 
     @Test
+    void aPermitThatWasRestoredFromBeforeAPlannedMoveMakesNoLossOfIt() {
+        stored = MOVE.replace("HolderLost", "SwitchedOver");
+
+        assertTrue(moves().diverged(heard(Map.of("moves/4", stored)), 4, counted(5, 5)));
+
+        assertEquals(List.of(), sent);
+    }
+
+    @Test
     void aMoveCountsFromTheLastSignOfTheOldHolderAndNotFromTheEndOfItsLease() {
         String epoch = GivenEstate.epoch(GivenEstate.BANDUNG, 4);
         EstateRuntime estate = heard(Map.of("epoch", epoch, "holder", GivenEstate.holder(GivenEstate.BANDUNG, 4)));
