@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * One city's Kubernetes: etcd, kube-apiserver, kube-controller-manager and kube-scheduler, as in production but for one member
@@ -23,6 +24,8 @@ final class ControlPlane {
     /** Memory for processor time: an API server that starts spends a sixth of it on collecting garbage. */
     private static final Map<String, String> RARE_COLLECTIONS = Map.of("GOGC", "400");
 
+    private static final String CLIENTS = "http://127.0.0.1:2379";
+    private static final String PEERS = "http://127.0.0.1:2380";
     private static final Duration TO_START = Duration.ofSeconds(60);
 
     private final City city;
@@ -65,31 +68,57 @@ final class ControlPlane {
         }
     }
 
+    void save(Path snapshot) {
+        Command.run(
+                "nsenter",
+                "--net=/run/netns/" + city.hostNamespace(),
+                tools.program("etcdctl"),
+                "--endpoints=" + CLIENTS,
+                "snapshot",
+                "save",
+                snapshot.toString());
+    }
+
+    /** All that runs of the control plane ends, and starts again on a snapshot. So does an API server that is down. */
+    void restore(Path snapshot, List<String> options, KubernetesClient client) {
+        var controllers = Stream.of(CONTROLLER_MANAGER, SCHEDULER)
+                .filter(processes::isRunning)
+                .toList();
+        Stream.concat(controllers.stream(), Stream.of(API_SERVER, ETCD))
+                .filter(processes::isRunning)
+                .forEach(name -> processes.signal(name, Signal.KILL));
+        Command.run("rm", "-rf", folder.file("etcd").toString());
+        var command = List.of(tools.program("etcdutl"), "snapshot", "restore", snapshot.toString());
+        Command.run(Stream.of(command, member(), options).flatMap(List::stream).toList());
+        startApi();
+        awaitReady(client);
+        controllers.forEach(processes::start);
+    }
+
+    private List<String> member() {
+        return List.of(
+                "--name=" + city,
+                "--data-dir=" + folder.file("etcd"),
+                "--initial-advertise-peer-urls=" + PEERS,
+                "--initial-cluster=" + city + "=" + PEERS);
+    }
+
     private ProcessSpec etcd() {
-        var client = "http://127.0.0.1:2379";
-        var peer = "http://127.0.0.1:2380";
-        return onHost(
-                        ETCD,
-                        List.of(
-                                tools.program("etcd"),
-                                "--name=" + city,
-                                "--data-dir=" + folder.file("etcd"),
-                                "--listen-client-urls=" + client,
-                                "--advertise-client-urls=" + client,
-                                "--listen-peer-urls=" + peer,
-                                "--initial-advertise-peer-urls=" + peer,
-                                "--initial-cluster=" + city + "=" + peer,
-                                "--log-level=warn",
-                                // Survives the death of its process, not of the machine, and the machine outlives the
-                                // lab.
-                                "--unsafe-no-fsync"))
-                .ahead(10);
+        var command = List.of(
+                tools.program("etcd"),
+                "--listen-client-urls=" + CLIENTS,
+                "--advertise-client-urls=" + CLIENTS,
+                "--listen-peer-urls=" + PEERS,
+                "--log-level=warn",
+                // Survives the death of its process, not of the machine, and the machine outlives the lab.
+                "--unsafe-no-fsync");
+        return onHost(ETCD, CityProcesses.join(command, member())).ahead(10);
     }
 
     private ProcessSpec apiServer() {
         var command = new ArrayList<>(List.of(
                 tools.program("kube-apiserver"),
-                "--etcd-servers=http://127.0.0.1:2379",
+                "--etcd-servers=" + CLIENTS,
                 "--bind-address=0.0.0.0",
                 "--advertise-address=" + city.hostIp(),
                 "--secure-port=6443",

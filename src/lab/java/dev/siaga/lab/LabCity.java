@@ -172,6 +172,11 @@ public final class LabCity implements AutoCloseable {
         processes.start(process);
     }
 
+    /** Saves what its Kubernetes stores now. */
+    public ClusterBackup backUp() {
+        return new ClusterBackup(controlPlane, client, folder);
+    }
+
     void startApiServer() {
         processes.start(ControlPlane.API_SERVER);
         controlPlane.awaitReady(client);

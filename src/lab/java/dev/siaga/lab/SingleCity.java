@@ -139,6 +139,11 @@ public final class SingleCity implements AutoCloseable {
         return Stream.concat(Stream.of(processes), others.stream());
     }
 
+    /** Saves what its Kubernetes stores now. */
+    public ClusterBackup backUp() {
+        return new ClusterBackup(controlPlane, client, folder);
+    }
+
     public void startKubelet() {
         processes.start(KubeletProcess.NAME);
     }

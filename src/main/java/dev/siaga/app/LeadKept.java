@@ -39,7 +39,7 @@ class LeadKept implements HealthCheck {
         stopping = true;
     }
 
-    /** Told by the leader election, once at most. */
+    /** Told by the leader election, or by {@link RestoredCluster}. */
     void lose(Runnable end) {
         if (!stopping) {
             Thread.ofVirtual().name("lead-lost").start(() -> awaitApiServer(end));

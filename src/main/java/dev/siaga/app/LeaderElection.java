@@ -44,7 +44,7 @@ class LeaderElection {
         configuration.getLeaderElectionConfiguration().ifPresent(_ -> lead.stand());
     }
 
-    private static void lose(Lead lead, LeadKept kept) {
+    static void lose(Lead lead, LeadKept kept) {
         lead.lose();
         kept.lose(() -> Quarkus.asyncExit(1));
     }

@@ -25,6 +25,7 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.lab.estate.FrozenIT",
             "dev.siaga.lab.estate.SoundnessIT",
             "dev.siaga.lab.estate.ApiOutageIT",
+            "dev.siaga.lab.estate.RestoredClusterIT",
             "dev.siaga.lab.estate.PublicNamesFailoverIT",
             "dev.siaga.lab.estate.PageFailoverIT",
             "dev.siaga.lab.estate.SynchronousIT",
