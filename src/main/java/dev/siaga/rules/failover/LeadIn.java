@@ -19,6 +19,8 @@ final class LeadIn {
     /** More than a change of Patroni's configuration takes. A move that can't have this goes on without, and stops writes for longer. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    private static final String BY_OTHERS = "somebody else sets synchronous_standby_names";
+
     private LeadIn() {}
 
     /** What is left to do; empty once the successor has everything, and where that can't be had. */
@@ -26,11 +28,12 @@ final class LeadIn {
         if (lasting(s, q, record).isPresent()) {
             return Optional.empty();
         }
-        Evidence.Awaited awaited = s.evidence().settings().orElseThrow().awaited();
+        Evidence.Awaited awaited = awaited(s);
         Optional<String> passing = passing(s, q, record, to);
         if (passing.isPresent()) {
             // It has begun a moment ago: one look that shows less mustn't cost the move seconds without writes.
-            return passing.filter(_ -> awaited.ours() && s.streams().named().compareTo(PATIENCE) < 0)
+            return passing.filter(_ ->
+                            awaited.names().isPresent() && s.streams().named().compareTo(PATIENCE) < 0)
                     .map(why -> new Hold(Reason.SWITCHING, "waiting a moment: " + why));
         }
         List<City> chosen = chosen(s, q, to);
@@ -58,13 +61,8 @@ final class LeadIn {
     }
 
     private static Optional<String> lasting(Snapshot s, Reachable q, EpochRecord record) {
-        boolean free = s.evidence()
-                .settings()
-                .map(Evidence.Settings::awaited)
-                .filter(now -> !now.byPatroni() && (now.ours() || now.names().isEmpty()))
-                .isPresent();
-        if (!free) {
-            return Optional.of("somebody else sets synchronous_standby_names");
+        if (awaited(s).byPatroni()) {
+            return Optional.of(BY_OTHERS);
         }
         if (s.estate().commits().synchronous() && !record.receipts().waits()) {
             return Optional.of("the estate isn't synchronous yet");
@@ -75,6 +73,10 @@ final class LeadIn {
     }
 
     private static Optional<String> passing(Snapshot s, Reachable q, EpochRecord record, City to) {
+        // Just after a change, Patroni shows the new names without Siaga's mark: it has patched its cache in part.
+        if (awaited(s).names().isPresent() && !awaited(s).ours()) {
+            return Optional.of(BY_OTHERS);
+        }
         List<City> chosen = chosen(s, q, to);
         if (!chosen.contains(to)) {
             return Optional.of("the leader of " + to + " isn't seen to stream from this city");
@@ -85,6 +87,11 @@ final class LeadIn {
         return chosen.size() < needed(s) || s.estate().commits().synchronous() && !known(q, record, chosen)
                 ? Optional.of("too few cities are known to receive commits")
                 : Optional.empty();
+    }
+
+    /** No move begins without the configuration. */
+    private static Evidence.Awaited awaited(Snapshot s) {
+        return s.evidence().settings().orElseThrow().awaited();
     }
 
     /** For whom commits are to wait: the successor first. */

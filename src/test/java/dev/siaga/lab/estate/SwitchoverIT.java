@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
+import dev.siaga.rules.failover.EpochRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -81,7 +82,11 @@ class SwitchoverIT extends FaultScenario {
                 .until(
                         "the demotion to begin",
                         PATIENCE,
-                        () -> status(old()).orElseThrow().phase().equals("Switching"));
+                        () -> running()
+                                .policies()
+                                .record(old())
+                                .flatMap(EpochRecord::successor)
+                                .isPresent());
         lab().cutOff(to.name());
 
         running()

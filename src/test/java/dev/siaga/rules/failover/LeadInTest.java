@@ -113,7 +113,10 @@ class LeadInTest {
         var theirs = new Evidence.Awaited(Optional.ofNullable(names), false, byPatroni);
         Evidence look = SynchronousGiven.lookAwaiting(given.snapshot().evidence(), theirs);
 
-        assertGoesOn("somebody else sets synchronous_standby_names", given.evidence(look), Streams.UNKNOWN);
+        assertGoesOn("somebody else sets", given.evidence(look), counted(0, LeadIn.PATIENCE));
+        // Patroni shows names that Siaga has just set as somebody else's.
+        var soon = decision(given.evidence(look), counted(0, Duration.ZERO), Estate.Commits.ALONE);
+        assertEquals(!byPatroni, soon instanceof Hold, soon::toString);
     }
 
     /** Until nobody else can be counted any more, another city may have a commit alone. */
