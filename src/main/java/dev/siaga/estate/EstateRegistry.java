@@ -55,7 +55,9 @@ public class EstateRegistry {
     public void start() {
         cities = listed(CityCluster.class);
         policies = listed(FailoverPolicy.class);
-        policies.getStore().list().forEach(this::refresh);
+        synchronized (this) { // as in refreshAll: the watches run already
+            policies.getStore().list().forEach(this::refresh);
+        }
     }
 
     private <T extends HasMetadata> SharedIndexInformer<T> listed(Class<T> kind) {
