@@ -1,6 +1,7 @@
 package dev.siaga.app;
 
 import dev.siaga.operator.Lead;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quarkus.runtime.ShutdownEvent;
@@ -9,6 +10,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import java.time.Duration;
+import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
@@ -60,11 +62,17 @@ class LeadKept implements HealthCheck {
 
     private boolean answers() {
         try {
-            client.leases().inNamespace(namespace).withName(Lead.LEASE).get();
+            lease();
             return true;
         } catch (KubernetesClientException e) {
             return false;
         }
+    }
+
+    /** The leader's Lease as the API server has it now. Throws if that doesn't answer. */
+    Optional<Lease> lease() {
+        return Optional.ofNullable(
+                client.leases().inNamespace(namespace).withName(Lead.LEASE).get());
     }
 
     @Override

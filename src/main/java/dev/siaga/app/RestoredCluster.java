@@ -2,14 +2,12 @@ package dev.siaga.app;
 
 import dev.siaga.operator.Lead;
 import dev.siaga.operator.Loops;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.health.Liveness;
 import org.jboss.logging.Logger;
 
@@ -22,16 +20,14 @@ class RestoredCluster {
     private static final Logger LOG = Logger.getLogger(RestoredCluster.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
 
-    private final KubernetesClient client;
-    private final String namespace;
+    private final LeadKept kept;
     private long last;
 
-    RestoredCluster(KubernetesClient client, @ConfigProperty(name = "siaga.namespace") String namespace) {
-        this.client = client;
-        this.namespace = namespace;
+    RestoredCluster(@Liveness LeadKept kept) {
+        this.kept = kept;
     }
 
-    void start(@Observes StartupEvent started, Loops loops, @Liveness LeadKept kept, Lead lead) {
+    void start(@Observes StartupEvent started, Loops loops, Lead lead) {
         loops.start("restored-cluster", EVERY, () -> {
             if (wentBack()) {
                 LOG.warn("this city's Kubernetes was restored from a snapshot: ending, to read everything again");
@@ -50,11 +46,7 @@ class RestoredCluster {
     /** Before Kubernetes 1.35, an API server doesn't have to use numbers. */
     private Optional<Long> version() {
         try {
-            return Optional.ofNullable(client.leases()
-                            .inNamespace(namespace)
-                            .withName(Lead.LEASE)
-                            .get())
-                    .map(lease -> Long.valueOf(lease.getMetadata().getResourceVersion()));
+            return kept.lease().map(lease -> Long.valueOf(lease.getMetadata().getResourceVersion()));
         } catch (KubernetesClientException | NumberFormatException _) {
             return Optional.empty();
         }

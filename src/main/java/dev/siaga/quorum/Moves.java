@@ -147,7 +147,7 @@ public class Moves {
     public boolean diverged(EstateRuntime estate, long holder, Divergence divergence) {
         return stored(estate, lostIn(estate, holder))
                 .filter(at -> at.move().toldByOldPrimary()
-                        || Reason.SWITCHED_OVER.word().equals(at.move().reason())
+                        || at.move().planned()
                         || etcd.applied(
                                 Txn.when(at.unchanged(estate.key()))
                                         .then(put(estate, at.move().diverged(divergence))),

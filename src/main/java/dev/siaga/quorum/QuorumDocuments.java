@@ -206,6 +206,10 @@ public final class QuorumDocuments {
                     epoch, from, to, reason, startedAt, completed, seconds, lost, lastCommit, diverged, until, bound);
         }
 
+        boolean planned() {
+            return Reason.SWITCHED_OVER.word().equals(reason);
+        }
+
         /** Whether its old primary has told what it alone had. */
         boolean toldByOldPrimary() {
             return divergedBytes != null || lossBound != null && lossBound.told();
@@ -220,9 +224,7 @@ public final class QuorumDocuments {
                 return lossBound.parse();
             }
             long seen = lostBytes == null ? 0 : lostBytes;
-            return from == null
-                            || from.equals(to)
-                            || Reason.SWITCHED_OVER.word().equals(reason)
+            return from == null || from.equals(to) || planned()
                     ? new Loss.Known(seen)
                     : new Loss.Unknown(seen, OptionalLong.empty(), Optional.empty());
         }

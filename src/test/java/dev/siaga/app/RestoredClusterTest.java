@@ -28,7 +28,7 @@ class RestoredClusterTest {
         "gone b7 a3, []"
     })
     void only_a_lower_version_of_the_lease_tells_of_a_restore(String answers, String told) {
-        var cluster = new RestoredCluster(client, "siaga-system");
+        var cluster = new RestoredCluster(new LeadKept(client, "siaga-system"));
         List<String> restored = new ArrayList<>();
 
         for (String answer : answers.split(" ", -1)) {

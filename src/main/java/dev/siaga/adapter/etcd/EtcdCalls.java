@@ -117,20 +117,11 @@ final class EtcdCalls {
     }
 
     /**
-     * Asks the first member alone. The order of the members stays: one that is cut off from the others answers this,
-     * and nothing else.
+     * Asks the first member alone. The order of the members stays: one that is cut off from the others still answers
+     * what needs no majority.
      */
-    Optional<Revision> reached(Duration within) {
-        var call = new Call<>(
-                "kv",
-                "range",
-                Encoding.key("/siaga/").put("serializable", true),
-                answer -> new Outcome.Done<>(true, Decoding.revision(answer)),
-                true);
-        return send(endpoints.all().getFirst(), call, login.token(), System.nanoTime() + within.toNanos())
-                        instanceof Outcome.Done<Boolean> done
-                ? Optional.of(done.revision())
-                : Optional.empty();
+    <T> Outcome<T> askFirst(Call<T> call, Duration within) {
+        return send(endpoints.all().getFirst(), call, login.token(), System.nanoTime() + within.toNanos());
     }
 
     private static <T> QuorumAnswer<T> unavailable(List<String> failures, boolean sent) {

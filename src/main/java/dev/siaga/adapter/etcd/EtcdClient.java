@@ -97,7 +97,10 @@ public class EtcdClient implements Etcd {
 
     @Override
     public Optional<Revision> reached(Duration within) {
-        return calls.reached(within);
+        var alone = call("kv", "range", Encoding.key("/siaga/").put("serializable", true), Decoding::revision);
+        return calls.askFirst(alone, within) instanceof Outcome.Done<Revision> done
+                ? Optional.of(done.value())
+                : Optional.empty();
     }
 
     @Override

@@ -29,14 +29,14 @@ final class LeadIn {
             return Optional.empty();
         }
         Evidence.Awaited awaited = awaited(s);
-        Optional<String> passing = passing(s, q, record, to);
+        List<City> chosen = chosen(s, q, to);
+        Optional<String> passing = passing(s, q, record, to, chosen);
         if (passing.isPresent()) {
             // It has begun a moment ago: one look that shows less mustn't cost the move seconds without writes.
             return passing.filter(_ ->
                             awaited.names().isPresent() && s.streams().named().compareTo(PATIENCE) < 0)
                     .map(why -> new Hold(Reason.SWITCHING, "waiting a moment: " + why));
         }
-        List<City> chosen = chosen(s, q, to);
         String names = Receiving.names(
                 needed(s),
                 chosen.stream()
@@ -56,7 +56,7 @@ final class LeadIn {
                 ? ""
                 : "; writes stop until this database runs again, because "
                         + lasting(s, q, record)
-                                .or(() -> passing(s, q, record, to))
+                                .or(() -> passing(s, q, record, to, chosen(s, q, to)))
                                 .orElse(to + " hasn't shown in time that it has every commit");
     }
 
@@ -72,12 +72,11 @@ final class LeadIn {
                 .map(name -> "two members have the name " + name);
     }
 
-    private static Optional<String> passing(Snapshot s, Reachable q, EpochRecord record, City to) {
+    private static Optional<String> passing(Snapshot s, Reachable q, EpochRecord record, City to, List<City> chosen) {
         // Just after a change, Patroni shows the new names without Siaga's mark: it has patched its cache in part.
         if (awaited(s).names().isPresent() && !awaited(s).ours()) {
             return Optional.of(BY_OTHERS);
         }
-        List<City> chosen = chosen(s, q, to);
         if (!chosen.contains(to)) {
             return Optional.of("the leader of " + to + " isn't seen to stream from this city");
         }

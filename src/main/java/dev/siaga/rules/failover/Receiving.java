@@ -104,7 +104,7 @@ final class Receiving {
     }
 
     /** PostgreSQL tells standbys apart by their names alone: a member of this city must not be counted for another's. */
-    static boolean apart(Snapshot s, Reachable q) {
+    private static boolean apart(Snapshot s, Reachable q) {
         return Synchrony.namesake(s, q).isEmpty();
     }
 
