@@ -190,7 +190,7 @@ public class ShippedQuorum implements QuarkusTestResourceLifecycleManager {
                 registry + "key-store.pem.0.key", certificate.resolve("tls.key").toString());
     }
 
-    private void write(Path name, Credentials credentials) {
+    void write(Path name, Credentials credentials) {
         write(Path.of(name + ".crt"), credentials.certificate());
         write(Path.of(name + ".key"), credentials.key());
     }

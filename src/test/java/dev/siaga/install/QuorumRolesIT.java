@@ -20,6 +20,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
+import dev.siaga.lab.CertificateAuthority;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Command;
 import dev.siaga.lab.Patience;
@@ -149,6 +150,32 @@ class QuorumRolesIT extends CitiesAtShippedQuorum {
         answered(operators.get(City.SURABAYA).txn(Txn.always(beacon(City.SURABAYA, City.SURABAYA)), SOON));
     }
 
+    @Test
+    void aPasswordThatTheQuorumHasYetToGetLocksNobodyOut() {
+        // That ends every token, as a restart of a member ends those that it knew.
+        giveRoles();
+        password(City.SURABAYA, "another-secret");
+
+        writesInTheEnd(City.SURABAYA, beacon(City.SURABAYA, City.SURABAYA));
+    }
+
+    /** Why {@code change-authority.sh} restarts the members. */
+    @Test
+    void aMemberBelievesAnotherAuthorityOnlyAfterAStart() throws IOException {
+        ShippedQuorum quorum = ShippedQuorum.running();
+        var other = new CertificateAuthority("another");
+        quorum.write(Path.of("jakarta/another-root/tls"), other.client("CN=root"));
+        quorum.write(
+                Path.of("jakarta/siaga-quorum-server/ca.crt"),
+                Files.readString(quorum.file("ca.crt")) + other.certificatePem());
+        await().atMost(SOON).until(() -> isLetIn("siaga-quorum-root"));
+        assertFalse(isLetIn("another-root"));
+
+        quorum.restart(City.JAKARTA);
+
+        await().atMost(SOON).until(() -> isLetIn("another-root"));
+    }
+
     /** As after a restore: etcd keeps whoever shows a token waiting until its log has come to where the token was given. */
     @Test
     void aTokenThatAQuorumHasYetToComeToIsGivenUp() {
@@ -239,6 +266,13 @@ class QuorumRolesIT extends CitiesAtShippedQuorum {
         assertEquals(3, left.size(), left::toString);
         assertEquals(List.of("kept-by-hand.db", "quorum-20260102T000000Z.db"), left.subList(0, 2));
         assertTrue(Files.size(snapshots.resolve(left.getLast())) > 1000);
+    }
+
+    private static boolean isLetIn(String certificate) {
+        return ShippedQuorum.running()
+                        .etcd(City.JAKARTA, certificate, Map.of(), "etcdctl", "--command-timeout=2s", "get", "/")
+                        .exitCode()
+                == 0;
     }
 
     private static Command.Outcome asBandung(String... command) {

@@ -42,6 +42,8 @@ final class Login {
     private final AtomicLong deniedAt = new AtomicLong();
 
     private volatile Optional<Given> given = Optional.empty();
+    /** The password that the quorum took last. Used under the lock. */
+    private Optional<String> taken = Optional.empty();
 
     Login(Optional<String> user, Optional<Path> passwordFile) {
         this.user = user;
@@ -111,8 +113,25 @@ final class Login {
         }
     }
 
+    /** A password changes in two places, and never at the same moment. Until the quorum has the new one, the last one serves. */
     private Outcome<String> logIn(String reason, Function<Call<String>, Outcome<String>> ask) {
         Optional<String> password = password();
+        Optional<String> earlier = taken.filter(_ -> !taken.equals(password));
+        Outcome<String> answer = logIn(password, reason, ask);
+        if (!(answer instanceof Outcome.Refused) || earlier.isEmpty()) {
+            return answer;
+        }
+        Outcome<String> again = logIn(earlier, reason, ask);
+        if (again instanceof Outcome.Done) {
+            LOG.warnf(
+                    "user=%s the quorum takes only an earlier password, which a restart forgets: put the same one into the Secrets siaga-quorum-user and siaga-quorum-users, and run the roles' job (docs/quorum.md)",
+                    user.orElseThrow());
+        }
+        return again instanceof Outcome.Refused ? answer : again;
+    }
+
+    private Outcome<String> logIn(
+            Optional<String> password, String reason, Function<Call<String>, Outcome<String>> ask) {
         if (user.isEmpty() || password.isEmpty()) {
             return new Outcome.Refused<>(
                     reason + ": the quorum keeps users, and this city has no password for it (docs/quorum.md)");
@@ -125,6 +144,7 @@ final class Login {
                 true));
         if (answer instanceof Outcome.Done<String>(String granted, Revision at)) {
             given = Optional.of(new Given(granted, at.number()));
+            taken = password;
             LOG.infof("user=%s logged in at the quorum, which said: %s", user.get(), reason);
         }
         return answer;
