@@ -45,7 +45,7 @@ spec:
             - name: snapshot
               image: gcr.io/etcd-development/etcd:v3.6.16@sha256:b29d816b546a1966fe7034a33b34e231fa98c47ce4d2883f70b0555020b22132
               # busybox finds its other programs by its own name.
-              command: [/shell/busybox, sh, -c, "/shell/busybox --install -s /shell && PATH=/shell:/usr/local/bin:/usr/bin exec sh -c \"$0\"", snapshot.sh]
+              command: [/shell/busybox, sh, -c, "/shell/busybox --install -s /shell && PATH=/shell:$PATH exec sh -c \"$0\"", snapshot.sh]
               env:
                 - {name: ETCDCTL_ENDPOINTS, value: "https://siaga-quorum:2379"}
                 - {name: ETCDCTL_CACERT, value: /etc/etcd/root/ca.crt}
