@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.docs.Page.Block;
+import dev.siaga.docs.Reader.InPlace;
 import dev.siaga.image.UnpackedImage;
 import dev.siaga.lab.CertificateIssuer;
 import dev.siaga.lab.City;
@@ -18,13 +19,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Somebody who has the clone, README.md and docs/install.md comes to a guarded estate in three cities, and rid of Siaga again. Every command is read out of these
+ * Somebody who has the clone, README.md and docs/install.md comes to a guarded estate in three cities, changes the quorum's authority, repairs its data, and is rid of Siaga again. Every command is read out of the
  * pages and run as it stands, in its order, with the reader's own names. What the lab lacks is done in the reader's place: see the table.
  *
  * <p>Needs three cities, cert-manager's definitions and the base of the image, as {@code make test-all} has them.
@@ -44,16 +41,9 @@ class NewUserIT {
     private static final Page README = Page.read(Path.of("README.md"));
     private static final Page INSTALL = Page.read(Path.of("docs/install.md"));
 
-    /** What install.md tells readers to replace: here by the domain of a bank. */
-    private static final Map<String, String> NAMES = Map.of("example.org", "bank.test");
-
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
-    private static final Duration AGAIN = Duration.ofSeconds(3);
     private static final Pattern PUSHED = Pattern.compile("skopeo copy oci-archive:(\\S+) docker://(\\S+)");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DATABASE = "host=10.10.254.10 user=postgres password=replace-me";
-
-    private record InPlace(String what, String why, Consumer<String> act) {}
 
     /** Done before the first command. */
     private final List<InPlace> before = List.of(
@@ -68,9 +58,8 @@ class NewUserIT {
             new InPlace("skopeo copy", "the lab has no registry", this::unpack));
 
     private final Path run = Tools.repository().resolve("target/lab/new-user");
-    private final Instant begun = Instant.now();
     private Lab lab;
-    private Shell shell;
+    private Reader reader;
     private Optional<CertificateIssuer> issuer = Optional.empty();
 
     @Test
@@ -81,81 +70,39 @@ class NewUserIT {
         try (Lab started = Lab.start(run, images, Progress.printing());
                 Shell opened = Desk.open(run)) {
             lab = started;
-            shell = opened;
+            reader = new Reader(opened, instead);
             try {
                 before.forEach(row -> row.act().accept(row.what()));
                 install();
+                new AuthorityChange(reader, DATABASE, address(City.JAKARTA)).play();
+                new QuorumRecovery(reader, DATABASE).play();
                 uninstall();
             } finally {
                 issuer.ifPresent(CertificateIssuer::close);
             }
-            System.out.printf("RESULT name=new-user minutes=%.1f%n", minutes());
+            System.out.printf("RESULT name=new-user minutes=%.1f%n", reader.minutes());
         }
     }
 
     private void install() throws Exception {
-        follow(INSTALL.section("1. Make the image"));
+        reader.follow(INSTALL.section("1. Make the image"));
         putInNames(INSTALL.section("2. Put in your names"));
-        follow(INSTALL.section("3. Install the quorum and the operators"));
-        String seen = follow(INSTALL.section("4. Guard the estate"));
+        reader.follow(INSTALL.section("3. Install the quorum and the operators"));
+        String seen = reader.follow(INSTALL.section("4. Guard the estate"));
         assertTrue(seen.contains("permit for") && seen.contains("all 3 that answered agree"), seen);
-        follow(README.section("The first estate").stream()
+        reader.follow(README.section("The first estate").stream()
                 .flatMap(block -> only(block, "kubectl siaga explain"))
                 .toList());
     }
 
     private void uninstall() throws Exception {
-        follow(INSTALL.section("Uninstall"));
+        reader.follow(INSTALL.section("Uninstall"));
         assertEquals("", left(), "what is left of Siaga");
         assertEquals(
                 0,
-                told("psql '%s' -c 'CREATE TABLE afterwards ()'\n".formatted(DATABASE))
+                reader.told("psql '%s' -c 'CREATE TABLE afterwards ()'\n".formatted(DATABASE))
                         .code(),
                 "the database goes on");
-    }
-
-    /** Runs the blocks one after another, and answers what the last one said. */
-    private String follow(List<Block> blocks) throws Exception {
-        assertTrue(!blocks.isEmpty(), "a section without commands");
-        String said = "";
-        for (Block block : blocks) {
-            said = follow(block.line(), withNames(block.text()));
-        }
-        return said;
-    }
-
-    private String follow(int line, String text) throws Exception {
-        for (InPlace row : instead) {
-            Matcher command = Pattern.compile("(?m)^" + row.what() + ".*\n").matcher(text);
-            if (command.find()) {
-                follow(line, text.substring(0, command.start()));
-                row.act().accept(command.group());
-                return follow(line, text.substring(command.end()));
-            }
-        }
-        Instant end = Instant.now().plus(PATIENCE);
-        Shell.Said said = told(text);
-        // What makes or removes something is typed once. Everything else is tried again by a reader who has seen that
-        // something isn't there yet.
-        while (said.code() != 0
-                && !text.matches("(?s).* (create|delete) .*")
-                && Instant.now().isBefore(end)) {
-            LockSupport.parkNanos(AGAIN.toNanos());
-            said = shell.run(wholly(text));
-        }
-        System.out.print(said.text());
-        assertEquals(0, said.code(), "line " + line + ":\n" + text + said.text());
-        return said.text();
-    }
-
-    private Shell.Said told(String text) throws Exception {
-        System.out.printf("[%5.1f min]%n%s", minutes(), text.indent(2));
-        return shell.run(wholly(text));
-    }
-
-    /** A reader also sees what fails in the middle. */
-    private static String wholly(String text) {
-        return "failed=0; trap failed=1 ERR\n" + text + "trap - ERR; test $failed = 0\n";
     }
 
     private static Stream<Block> only(Block block, String command) {
@@ -165,24 +112,16 @@ class NewUserIT {
                 .map(line -> new Block(block.line(), block.language(), line + "\n"));
     }
 
-    private static String withNames(String text) {
-        String named = text;
-        for (Map.Entry<String, String> name : NAMES.entrySet()) {
-            named = named.replace(name.getKey(), name.getValue());
-        }
-        return named;
-    }
-
     private void putInNames(List<Block> added) throws IOException {
         for (String part : List.of("quorum", "overlays")) {
             try (Stream<Path> files =
                     Files.walk(Desk.folder(run).resolve("config").resolve(part))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Files.writeString(file, withNames(Files.readString(file)));
+                    Files.writeString(file, Reader.withNames(Files.readString(file)));
                 }
             }
         }
-        String text = withNames(added.stream().map(Block::text).collect(Collectors.joining()));
+        String text = Reader.withNames(added.stream().map(Block::text).collect(Collectors.joining()));
         for (City city : City.ALL) {
             Files.writeString(ofCity("overlays", city), text, StandardOpenOption.APPEND);
         }
@@ -272,7 +211,7 @@ class NewUserIT {
     }
 
     private static String record(City city) {
-        return address(city) + " " + withNames(city.quorumName());
+        return address(city) + " " + Reader.withNames(city.quorumName());
     }
 
     private static String address(City city) {
@@ -281,14 +220,10 @@ class NewUserIT {
 
     /** Of all cities. */
     private String left() throws Exception {
-        return shell.run("""
+        return reader.told("""
                 for city in jakarta bandung surabaya; do
                   kubectl --context $city get namespaces,crds,clusterroles,clusterrolebindings,validatingadmissionpolicies -o name
                 done | grep siaga
                 """).text().strip();
-    }
-
-    private double minutes() {
-        return Duration.between(begun, Instant.now()).toSeconds() / 60.0;
     }
 }
