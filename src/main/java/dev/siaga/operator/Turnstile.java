@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -14,7 +15,6 @@ import java.util.function.Supplier;
  * its place to the next: an estate that hangs stops no other.
  */
 public final class Turnstile {
-    private static final int BRISK = Math.clamp(2L * Runtime.getRuntime().availableProcessors(), 4, 32);
     private static final Duration MOMENT = Duration.ofMillis(250);
     private static final Duration LONG = Duration.ofSeconds(2);
 
@@ -24,7 +24,7 @@ public final class Turnstile {
         private long since;
     }
 
-    private final int places;
+    private final IntSupplier places;
     private final boolean givesWay;
     private final Supplier<Duration> keptFor;
     private final Deque<Visit> waiting = new ArrayDeque<>();
@@ -32,10 +32,10 @@ public final class Turnstile {
 
     /** @param keptFor how long each keeps its place while others wait */
     public Turnstile(int places, Duration keptFor) {
-        this(places, () -> keptFor, false);
+        this(() -> places, () -> keptFor, false);
     }
 
-    private Turnstile(int places, Supplier<Duration> keptFor, boolean givesWay) {
+    private Turnstile(IntSupplier places, Supplier<Duration> keptFor, boolean givesWay) {
         this.givesWay = givesWay;
         this.places = places;
         this.keptFor = keptFor;
@@ -43,23 +43,29 @@ public final class Turnstile {
 
     /** For work that nobody is waiting for. It gives way to renewals. */
     public static Turnstile unhurried() {
-        return new Turnstile(3, () -> LONG, true);
+        return new Turnstile(() -> 3, () -> LONG, true);
     }
 
     /** For work that a failover may be waiting for. */
     public static Turnstile brisk() {
-        return new Turnstile(BRISK, MOMENT);
+        return new Turnstile(Turnstile::briskPlaces, () -> MOMENT, false);
     }
 
     /** The same, and however many hang, on average one passes in this time. */
     public static Turnstile briskAtLeast(Supplier<Duration> oneIn) {
         return new Turnstile(
-                BRISK, () -> Collections.min(List.of(MOMENT, oneIn.get().multipliedBy(BRISK))), false);
+                Turnstile::briskPlaces,
+                () -> Collections.min(List.of(MOMENT, oneIn.get().multipliedBy(briskPlaces()))),
+                false);
     }
 
     /** For work that asks only the API server: while that answers late, more questions don't help. */
     public static Turnstile patient() {
-        return new Turnstile(BRISK, LONG);
+        return new Turnstile(Turnstile::briskPlaces, () -> LONG, false);
+    }
+
+    private static int briskPlaces() {
+        return Math.clamp(2L * Processors.count(), 4, 32);
     }
 
     public void run(Runnable work) {
@@ -113,8 +119,8 @@ public final class Turnstile {
     /** Nobody has to wake up for the next to pass: on a busy machine that takes longer than the work. */
     private void admit() {
         Visit first = waiting.peekFirst();
-        while (!waiting.isEmpty() && (inside.size() < places || stillKept() <= 0)) {
-            if (inside.size() == places) {
+        while (!waiting.isEmpty() && (inside.size() < places.getAsInt() || stillKept() <= 0)) {
+            if (inside.size() == places.getAsInt()) {
                 inside.removeFirst();
             }
             Visit next = waiting.removeFirst();

@@ -3,6 +3,7 @@ package dev.siaga.primacy;
 import dev.siaga.estate.CitySight;
 import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.operator.Processors;
 import dev.siaga.rules.words.Longer;
 import dev.siaga.rules.words.Shorter;
 import java.time.Duration;
@@ -12,11 +13,10 @@ import java.util.Comparator;
 /** How often each estate's own city is looked at, given what all the others need. */
 record LookPace(int estates, Duration lookEvery, CitySight.Pace all) {
     /**
-     * So long lies between two looks at all members, of whichever estates. When the quorum is silent or a city is lost,
-     * all estates need them: an operator that did nothing else would lose the permits that it still has.
+     * So long lies between two looks at all members, of whichever estates, for each processor. When the quorum is silent
+     * or a city is lost, all estates need them: an operator that did nothing else would lose the permits that it has.
      */
-    private static final Duration CLOSE =
-            Duration.ofMillis(80).dividedBy(Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8));
+    private static final Duration CLOSE = Duration.ofMillis(80);
 
     /** The same while estates wait until others are taken up. */
     private static final Duration IN_LINE = Duration.ofMillis(150);
@@ -37,13 +37,14 @@ record LookPace(int estates, Duration lookEvery, CitySight.Pace all) {
                 pressing += estate.looks().presses() ? 1 : 0;
             }
         }
-        Duration usually = Longer.of(lookEvery, CLOSE.multipliedBy(close));
+        Duration apart = CLOSE.dividedBy(Math.clamp(Processors.count(), 2, 8));
+        Duration usually = Longer.of(lookEvery, apart.multipliedBy(close));
         return new LookPace(
                 estates.size(),
                 lookEvery,
                 new CitySight.Pace(
                         usually,
-                        pressing <= 1 ? Duration.ZERO : CLOSE.multipliedBy(pressing),
+                        pressing <= 1 ? Duration.ZERO : apart.multipliedBy(pressing),
                         Longer.of(IN_LINE_AT_LEAST, IN_LINE.multipliedBy(inLine))));
     }
 
