@@ -64,7 +64,7 @@ jobs:
         if: matrix.java != 'temurin'
         run: |
           mkdir plugin && cp tools/kubectl/kubectl-siaga plugin && cp target/siaga-*-runner plugin/siaga
-          plugin/siaga -XX:MaximumHeapSizePercent=25 version # as the image starts it
+          plugin/siaga -XX:MaximumHeapSizePercent=25 -XX:+ExitOnOutOfMemoryError version # as the image starts it
           plugin/kubectl-siaga | grep 'Usage: kubectl siaga'
           { plugin/kubectl-siaga 'Café' 2>&1 || true; } | grep 'Café'
       - if: matrix.java != 'temurin'

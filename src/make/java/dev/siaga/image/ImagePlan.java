@@ -48,11 +48,14 @@ record ImagePlan(String base, Path application, Map<String, String> labels, Inst
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     }
 
+    /** A heap that is full heals by a new start, and another replica holds the permit meanwhile. */
+    private static final String END_WHEN_FULL = "-XX:+ExitOnOutOfMemoryError";
+
     /** The words that start the operator. */
     private List<String> entrypoint() {
         if (isNative()) {
             // As the JVM does it: who raises the Deployment's memory limit for more estates gets more heap.
-            return List.of(PROGRAM, "-XX:MaximumHeapSizePercent=25");
+            return List.of(PROGRAM, "-XX:MaximumHeapSizePercent=25", END_WHEN_FULL);
         }
         return List.of(
                 "java",
@@ -60,8 +63,7 @@ record ImagePlan(String base, Path application, Map<String, String> labels, Inst
                 // The optimising compiler would take twice as much as the whole operator while it starts, when permits
                 // wait to be renewed.
                 "-XX:TieredStopAtLevel=1",
-                // A heap that is full heals by a new start, and another replica holds the permit meanwhile.
-                "-XX:+ExitOnOutOfMemoryError",
+                END_WHEN_FULL,
                 "--sun-misc-unsafe-memory-access=allow",
                 "--enable-native-access=ALL-UNNAMED",
                 "-Djava.util.logging.manager=org.jboss.logmanager.LogManager",

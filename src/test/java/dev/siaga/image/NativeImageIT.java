@@ -31,7 +31,9 @@ class NativeImageIT {
                 .write(archive, folder.resolve("layers"), Optional.empty());
         UnpackedImage image = UnpackedImage.of(archive, folder.resolve("unpacked"));
 
-        assertEquals(List.of("/opt/siaga/siaga", "-XX:MaximumHeapSizePercent=25"), image.entrypoint());
+        assertEquals(
+                List.of("/opt/siaga/siaga", "-XX:MaximumHeapSizePercent=25", "-XX:+ExitOnOutOfMemoryError"),
+                image.entrypoint());
         assertFalse(Files.exists(image.root().resolve("opt/java")));
         String said = said(image, List.of(loader(image), "--preload", "libz.so.1", "/opt/siaga/siaga"));
         assertTrue(said.contains("not for general use"), said);
