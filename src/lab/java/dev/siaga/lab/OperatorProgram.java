@@ -14,10 +14,12 @@ public record OperatorProgram(Optional<Path> executable) {
                 .map(Tools.repository()::resolve));
     }
 
-    /** The words that start it. A native executable knows {@code -Xmx} and properties, and none of the options that only a JVM has. */
+    /** The words that start it. Of the options of a JVM, a native executable gets only the size of the heap. */
     public List<String> command(List<String> ofJvm, List<String> ofBoth) {
+        List<String> heap =
+                ofJvm.stream().filter(option -> option.startsWith("-Xm")).toList();
         return executable
-                .map(file -> Stream.concat(Stream.of(file.toString()), ofBoth.stream()))
+                .map(file -> Stream.of(List.of(file.toString()), heap, ofBoth).flatMap(List::stream))
                 .orElseGet(() -> Stream.of(
                                 List.of(JavaProgram.java()),
                                 OperatorJar.cached(),

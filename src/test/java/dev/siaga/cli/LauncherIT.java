@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherIT {
     private static final Duration QUICKLY = Duration.ofSeconds(20);
     private static final Strain STRAIN = Strain.ofMachine();
-    private static final Path TOOLS = Path.of("tools/kubectl").toAbsolutePath();
+    private static final Path TOOLS = Plugin.folder();
 
     @TempDir
     private static Path folder;

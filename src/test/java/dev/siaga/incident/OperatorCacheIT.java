@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records what an operator loads and links at its start, for those of the tests that follow: dozens of them start, six at once in a lab. */
+@DisabledIfEnvironmentVariable(named = "SIAGA_NATIVE", matches = ".+", disabledReason = "only a JVM has such a cache")
 class OperatorCacheIT {
     private static final Duration AT_WORK = Duration.ofSeconds(10);
 

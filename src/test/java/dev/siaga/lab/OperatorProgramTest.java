@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OperatorProgramTest {
-    private static final List<String> OF_JVM = List.of("-XX:+UseSerialGC");
-    private static final List<String> OF_BOTH = List.of("-Xmx128m", "-Dsiaga.city=jakarta");
+    private static final List<String> OF_JVM = List.of("-Xmx128m", "-XX:+UseSerialGC");
+    private static final List<String> OF_BOTH = List.of("-Dsiaga.city=jakarta");
 
     @Test
     void a_native_executable_is_given_no_option_that_only_a_jvm_has() {
