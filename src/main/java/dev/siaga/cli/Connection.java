@@ -3,17 +3,11 @@ package dev.siaga.cli;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.operator.DurationText;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NamedContext;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Which clusters a command speaks to: those that {@code kubectl} would, with options of the same names. */
@@ -59,6 +53,8 @@ final class Connection {
             defaultValue = "10s",
             description = "How long to wait for an answer, such as 5s or 1m (default: 10s).")
     private String patience;
+
+    private Kubeconfig read;
 
     /** Does something in the one cluster that is meant. */
     <R> R here(Function<Cluster, R> work) {
@@ -137,37 +133,26 @@ final class Connection {
     }
 
     private List<String> named() {
-        return all
-                ? configured(null).getContexts().stream()
-                        .map(NamedContext::getName)
-                        .sorted()
-                        .toList()
-                : contexts;
+        return all ? read().contexts() : contexts;
     }
 
     private Cluster open(String context) {
-        Config config = new ConfigBuilder(configured(context))
-                .withRequestTimeout(patience())
-                .withConnectionTimeout(patience())
-                .withRequestRetryBackoffLimit(1)
-                .build();
-        if (user != null) {
-            config.setImpersonateUsername(user);
-            config.setImpersonateGroups(groups.toArray(String[]::new));
-        }
-        String name = Optional.ofNullable(config.getCurrentContext())
-                .map(NamedContext::getName)
-                .orElse("default");
-        if (context != null && !context.equals(name)) {
-            throw new Problem("there is no context %s in the kubeconfig; it has %s"
-                    .formatted(context, String.join(", ", names(config).toList())));
-        }
-        return new Cluster(
-                name,
-                new KubernetesClientBuilder().withConfig(config).build(),
+        int millis = patience();
+        ClusterAccess access = read().access(context);
+        access.impersonate(user, groups);
+        return access.open(
                 Optional.ofNullable(namespace)
-                        .or(() -> Optional.ofNullable(config.getNamespace()))
-                        .orElse("default"));
+                        .or(access::namespace)
+                        .or(read()::usualNamespace)
+                        .orElse("default"),
+                millis);
+    }
+
+    private synchronized Kubeconfig read() {
+        if (read == null) {
+            read = new Kubeconfig(Optional.ofNullable(kubeconfig));
+        }
+        return read;
     }
 
     /** In milliseconds. A number alone counts seconds, and 0 sets no limit, as with kubectl. */
@@ -178,27 +163,6 @@ final class Connection {
             return millis == 0 ? NO_LIMIT : (int) Math.min(millis, NO_LIMIT);
         } catch (IllegalArgumentException e) {
             throw new Problem(e.getMessage());
-        }
-    }
-
-    private static Stream<String> names(Config config) {
-        return Optional.ofNullable(config.getContexts()).stream()
-                .flatMap(List::stream)
-                .map(NamedContext::getName)
-                .sorted();
-    }
-
-    private Config configured(String context) {
-        if (kubeconfig == null) {
-            return Config.autoConfigure(context);
-        }
-        if (!Files.isReadable(kubeconfig)) {
-            throw new Problem("the kubeconfig %s can't be read".formatted(kubeconfig));
-        }
-        try {
-            return Config.fromKubeconfig(context, kubeconfig.toFile());
-        } catch (RuntimeException e) {
-            throw new Problem("the kubeconfig %s isn't one: %s".formatted(kubeconfig, e.getMessage()));
         }
     }
 }
