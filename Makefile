@@ -93,11 +93,12 @@ image: jdk target/test.classpath target/quarkus-app/quarkus-run.jar ## The image
 native: jdk ## The operator as a native executable, by GraalVM 25 or in a container (CONTRIBUTING.md)
 	@tools/native "$(JDK)" $(MVN) package -DskipTests -Dquarkus.native.enabled=true -Dquarkus.package.jar.enabled=false -Dquarkus.native.march=compatibility
 
-EXECUTABLE ?= target/siaga-$(VERSION)-runner
+EXECUTABLE ?= $(or $(SIAGA_NATIVE),target/siaga-$(VERSION)-runner)
+NEED_EXECUTABLE = [ -x "$(EXECUTABLE)" ] || { echo "no native executable at $(EXECUTABLE): run 'make native', or name yours in EXECUTABLE=" >&2; exit 1; }
 
 .PHONY: native-image
 native-image: jdk target/test.classpath ## The image with the native executable that make native built (EXECUTABLE=) instead of a JVM, target/image/siaga-native.tar
-	@[ -x "$(EXECUTABLE)" ] || { echo "no native executable at $(EXECUTABLE): run 'make native', or name yours in EXECUTABLE=" >&2; exit 1; }
+	@$(NEED_EXECUTABLE)
 	@$(MVN) -q test-compile
 	@tools/image-base native target/image/native-base >/dev/null
 	@$(JAVA_OF_TESTS) dev.siaga.image.ImageMain target/image target/image/native-base $(VERSION:-SNAPSHOT=) $(REVISION) $(REVISION_TIME) "$(EXECUTABLE)"
@@ -153,6 +154,15 @@ test: jdk target/test.classpath ## Check, unit tests, thousands of simulated his
 .PHONY: test-all
 test-all: jdk target/test.classpath ## All of `make test`, and the long fault scenarios: switchovers, partitions, step-downs, quorum faults
 	$(call run-tests, -DexcludedGroups=none, WHOLE=whole, tracing)
+
+NATIVE_UNIT = UnansweredTest,SloImportTest
+NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentRestartIT,UnfinishedStartIT,FailoverIT
+
+.PHONY: test-native
+test-native: jdk target/test.classpath ## The plugin, the page, restarts and failovers, with the executable that make native built (EXECUTABLE=)
+	@$(NEED_EXECUTABLE)
+	@tools/install packaging >/dev/null
+	@SIAGA_NATIVE="$(EXECUTABLE)" tools/test-run $(MVN) verify -DskipITs=false -DexcludedGroups=none -Dtest=$(NATIVE_UNIT) -Dit.test=$(NATIVE_REAL)
 
 # tools/test-run does this while Maven compiles, which needs one processor.
 .PHONY: beside-compiling
@@ -241,7 +251,7 @@ demo-scenarios: jdk target/test.classpath ## The six scenarios of the design, ju
 	@$(IN_SANDBOX) dev.siaga.lab.estate.ScenariosDemoMain $(RUN) $(if $(KEEP),keep)
 
 # What is measured starts as the image does: from a cache of all that an operator loads.
-CACHED = test target/operator.aot -nt target/quarkus-app/quarkus-run.jar || $(IN_SANDBOX) dev.siaga.lab.FactsMain operator-cache dev.siaga.incident.OperatorCacheIT
+CACHED = test -n "$(SIAGA_NATIVE)" || test target/operator.aot -nt target/quarkus-app/quarkus-run.jar || $(IN_SANDBOX) dev.siaga.lab.FactsMain operator-cache dev.siaga.incident.OperatorCacheIT
 
 RUNS ?= 3
 .PHONY: bench-failover
@@ -260,8 +270,9 @@ bench-slo: jdk target/test.classpath ## SLOS= ServiceSLOs on one operator: what 
 
 ROUNDS ?= 7
 .PHONY: bench-start
-bench-start: image ## How soon the image's operator is ready, and its memory, with the AOT cache and without, ROUNDS= times (docs/performance.md)
-	@$(IN_SANDBOX) dev.siaga.image.StartBenchMain $(RUN) target/image/siaga.tar $(ROUNDS)
+bench-start: $(if $(SIAGA_NATIVE),native-image,image) ## How soon the image's operator is ready, and its memory, ROUNDS= times: with the AOT cache and without, or the executable SIAGA_NATIVE= (docs/performance.md)
+	@tools/install >/dev/null
+	@$(IN_SANDBOX) dev.siaga.image.StartBenchMain $(RUN) target/image/siaga$(if $(SIAGA_NATIVE),-native).tar $(ROUNDS)
 
 ESTATES ?= 1000
 .PHONY: bench-scale

@@ -70,9 +70,9 @@ jobs:
       - if: matrix.java != 'temurin'
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with: {name: "executable-${{ matrix.name }}", path: plugin/siaga, if-no-files-found: error}
-      - name: The executable takes over from a city that loses power
+      - name: The executable serves as plugin and operator in the lab
         if: matrix.name == 'amd64'
-        run: SIAGA_NATIVE=$(echo "$PWD"/target/siaga-*-runner) make fault NAME=power-cut
+        run: make test-native EXECUTABLE=plugin/siaga
       - id: syft
         uses: anchore/sbom-action/download-syft@e22c389904149dbc22b58101806040fa8d37a610 # v0.24.0
       - name: Bill of materials

@@ -16,13 +16,16 @@ import java.util.List;
  * writes what it had loaded, linked and counted. It fits only the files it was recorded with, at the places and with the times that they have in the image.
  */
 final class CacheRecording {
+    /** A quarter of the memory limit in the operator's manifest. */
+    static final String HEAP = "-Xmx128m";
+
     private static final Duration AT_WORK = Duration.ofSeconds(15);
 
     private CacheRecording() {}
 
     /** What a JVM chooses by itself inside the 512 MiB and 100 millicores of the operator's manifest. */
     static List<String> asInItsPod() {
-        return List.of("-Xmx128m", "-XX:+UseSerialGC");
+        return List.of(HEAP, "-XX:+UseSerialGC");
     }
 
     /** Returns when the cache is there. */

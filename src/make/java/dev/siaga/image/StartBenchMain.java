@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.app.SampleEstate;
+import dev.siaga.lab.NewKinds;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.SingleCity;
@@ -27,16 +28,20 @@ import java.util.regex.Pattern;
 
 /**
  * {@code make bench-start}: how long the operator takes from its image until it is ready, and until it has written down what it watches; and the memory it has
- * then; with the AOT cache and without. Arguments: run folder, the image's archive, rounds.
+ * then. A JVM starts with the AOT cache and without. Arguments: run folder, the image's archive, rounds.
  */
 public final class StartBenchMain {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration LOOK_EVERY = Duration.ofMillis(10);
     private static final Duration SETTLE = Duration.ofSeconds(10);
 
+    /** What a native operator may need of memory that isn't of files, in MiB. */
+    private static final int MOST_OWN_MEMORY = 64;
+
     private enum Kind {
         JVM,
-        JVM_AOT
+        JVM_AOT,
+        NATIVE
     }
 
     private record Start(
@@ -52,7 +57,7 @@ public final class StartBenchMain {
         this.folder = folder;
     }
 
-    /** Exits with 1 when the cache brings nothing, or nothing could be measured. */
+    /** Exits with 1 when the cache brings nothing, a native operator needs too much memory, or nothing could be measured. */
     public static void main(String[] args) {
         Program.end(
                 () -> measure(Path.of(args[0], "start").toAbsolutePath(), Path.of(args[1]), Integer.parseInt(args[2])));
@@ -63,27 +68,28 @@ public final class StartBenchMain {
         UnpackedImage.run("rm", "-rf", folder.toString());
         Files.createDirectories(folder);
         UnpackedImage image = UnpackedImage.of(archive, folder);
+        List<Kind> kinds = image.entrypoint().contains("-jar") ? List.of(Kind.JVM, Kind.JVM_AOT) : List.of(Kind.NATIVE);
         Map<Kind, List<Start>> starts = new EnumMap<>(Kind.class);
         try (SingleCity city = SingleCity.startWithQuorum(folder.resolve("city"))) {
             city.prepareForOperator();
             StartBenchMain bench = new StartBenchMain(city, image, folder);
-            bench.start(Kind.JVM, "unmeasured"); // files are read from the disk once
+            bench.start(kinds.getFirst(), "unmeasured"); // files are read from the disk once
             for (int round = 1; round <= rounds; round++) {
-                for (Kind kind : Kind.values()) {
+                for (Kind kind : kinds) {
                     Start start = bench.start(kind, kind + "-" + round);
                     starts.computeIfAbsent(kind, _ -> new ArrayList<>()).add(start);
                     progress.say("round %d of %d: %s %s, load %s".formatted(round, rounds, kind, start, Usage.load()));
                 }
             }
         }
-        double before = median(starts.get(Kind.JVM), Start::ready);
-        boolean sooner = true;
-        for (Kind kind : Kind.values()) {
+        double before = median(starts.get(kinds.getFirst()), Start::ready);
+        boolean met = true;
+        for (Kind kind : kinds) {
             Verdict verdict = verdict(kind, starts.get(kind), before);
             verdict.print("met");
-            sooner &= verdict.met();
+            met &= verdict.met();
         }
-        return sooner;
+        return met;
     }
 
     private static Verdict verdict(Kind kind, List<Start> starts, double before) {
@@ -92,15 +98,22 @@ public final class StartBenchMain {
                         "start-" + kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .tell("rounds", "rounds", starts.size())
                 .tell("answers (s)", "live_s", two(median(starts, Start::live)));
-        if (kind == Kind.JVM) {
+        if (kind != Kind.JVM_AOT) {
             verdict.tell("ready (s)", "ready_s", two(ready));
         } else {
             verdict.expect("ready (s)", "ready_s", two(ready), "sooner than without the cache", ready < before);
         }
+        double own = median(starts, Start::anonymous);
+        boolean limited = kind == Kind.NATIVE;
         return verdict.tell("watches (s)", "watching_s", two(median(starts, Start::watching)))
                 .tell("cores' time until then (s)", "cpu_s", two(median(starts, Start::cpu)))
                 .tell("resident (MiB)", "rss_mib", median(starts, Start::resident))
-                .tell("of it not of files (MiB)", "anonymous_mib", median(starts, Start::anonymous))
+                .expect(
+                        "of it not of files (MiB)",
+                        "anonymous_mib",
+                        own,
+                        limited ? "at most " + MOST_OWN_MEMORY : "",
+                        !limited || own <= MOST_OWN_MEMORY)
                 .tell("heap in use (MiB)", "heap_mib", median(starts, Start::heap));
     }
 
@@ -140,7 +153,7 @@ public final class StartBenchMain {
 
     private List<String> words(Kind kind) {
         List<String> words = new ArrayList<>(image.entrypoint());
-        words.addAll(words.indexOf("-jar"), CacheRecording.asInItsPod());
+        words.addAll(1, kind == Kind.NATIVE ? List.of(CacheRecording.HEAP) : CacheRecording.asInItsPod());
         if (kind == Kind.JVM) {
             words.remove("-XX:AOTCache=" + ImagePlan.CACHE);
         }
@@ -158,7 +171,7 @@ public final class StartBenchMain {
     /** A city that no policy lists: an operator that watches says so in its status, and needs no database for that. */
     private Resource<CityCluster> cityOfNobody() {
         SampleEstate sample = SampleEstate.inNewNamespace(city.client());
-        sample.apply("bandung");
+        NewKinds.onceKnown(() -> sample.apply("bandung"));
         return city.client()
                 .resources(CityCluster.class)
                 .inNamespace(sample.namespace())

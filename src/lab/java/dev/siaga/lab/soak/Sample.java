@@ -2,6 +2,7 @@ package dev.siaga.lab.soak;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
+import dev.siaga.lab.OperatorProgram;
 import dev.siaga.lab.slo.Published;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -15,20 +16,21 @@ record Sample(Instant at, Map<Meter, Map<String, Double>> readings) {
     private static final double MEBIBYTE = 1024 * 1024;
     private static final Pattern REVISION = Pattern.compile("\"revision\":([0-9]+)");
     private static final Pattern IN_USE = Pattern.compile("\"dbSizeInUse\":([0-9]+)");
-    private static final String OF_THE_JVM = """
+    private static final String OF_THE_OPERATOR =
+            """
             for process in /proc/[0-9]*; do
-              if [ "$(cat "$process/comm" 2>/dev/null)" = java ]; then
+              if [ "$(cat "$process/comm" 2>/dev/null)" = '%s' ]; then
                 grep -E '^(RssAnon|Threads):' "$process/status"
                 echo "Files: $(ls "$process/fd" | wc -l)"
                 echo "Sockets: $(ls -l "$process/fd" | grep -c 'socket:')"
               fi
-            done""";
+            done""".formatted(OperatorProgram.chosen().processName());
 
     static Sample of(Lab lab) {
         var readings = new EnumMap<Meter, Map<String, Double>>(Meter.class);
         for (City city : lab.everyCity()) {
             for (String pod : lab.operator(city.name()).pods()) {
-                var told = lab.runInPod(city.name(), NAMESPACE, pod, OF_THE_JVM);
+                var told = lab.runInPod(city.name(), NAMESPACE, pod, OF_THE_OPERATOR);
                 put(readings, Meter.MEMORY, pod, number("RssAnon:\\s+([0-9]+)", told) / 1024);
                 put(readings, Meter.THREADS, pod, number("Threads:\\s+([0-9]+)", told));
                 put(readings, Meter.FILES, pod, number("Files: ([0-9]+)", told));
