@@ -7,6 +7,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
 import dev.siaga.adapter.wire.BoundedExchange;
 import dev.siaga.adapter.wire.Fields;
+import dev.siaga.adapter.wire.ReadAhead;
 import dev.siaga.adapter.wire.RestClients;
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import io.quarkus.tls.TlsConfigurationRegistry;
@@ -151,7 +152,8 @@ public class EtcdClient implements Etcd {
     private static EtcdGateway gateway(List<URI> endpoints, QuorumSettings settings, TlsConfigurationRegistry tls) {
         // Shorter than an attempt, so that a member that can't be reached is told from one that doesn't answer.
         Duration connectTimeout = settings.attempt().multipliedBy(2).dividedBy(3);
-        QuarkusRestClientBuilder builder = RestClients.to(endpoints.getFirst(), connectTimeout, settings.attempt());
+        QuarkusRestClientBuilder builder = RestClients.to(endpoints.getFirst(), connectTimeout, settings.attempt())
+                .register(new ReadAhead(settings.maxAnswer()));
         if (endpoints.stream().anyMatch(endpoint -> "https".equals(endpoint.getScheme()))) {
             builder.tlsConfiguration(tls.get(settings.tls())
                     .orElseThrow(() -> new IllegalStateException(

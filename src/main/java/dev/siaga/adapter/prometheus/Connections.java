@@ -4,6 +4,7 @@ import dev.siaga.adapter.prometheus.PrometheusAccess.Authentication;
 import dev.siaga.adapter.wire.KeptClients;
 import dev.siaga.adapter.wire.PemTls;
 import dev.siaga.adapter.wire.Reach;
+import dev.siaga.adapter.wire.ReadAhead;
 import dev.siaga.adapter.wire.RestClients;
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import jakarta.ws.rs.client.ClientRequestFilter;
@@ -34,6 +35,7 @@ final class Connections {
 
     private PrometheusApi build(URI address, Way way) {
         QuarkusRestClientBuilder builder = RestClients.to(address, settings.connectTimeout(), settings.queryTimeout())
+                .register(new ReadAhead(settings.maxAnswer()))
                 .register(reach.of("prometheus.urls"));
         if (!way.headers().isEmpty()) {
             builder.register(carrying(way.headers()));
