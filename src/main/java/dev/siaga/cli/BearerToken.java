@@ -9,16 +9,16 @@ import io.vertx.core.Vertx;
 import java.net.HttpURLConnection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Sends a token, and gets another when it is refused: a drill or a watch can last longer than a login. An empty one isn't sent. */
 final class BearerToken implements Interceptor {
-    private final Supplier<String> another;
+    private final UnaryOperator<String> insteadOf;
     private volatile String token;
 
-    BearerToken(String first, Supplier<String> another) {
+    BearerToken(String first, UnaryOperator<String> insteadOf) {
         this.token = first;
-        this.another = another;
+        this.insteadOf = insteadOf;
     }
 
     @Override
@@ -32,7 +32,7 @@ final class BearerToken implements Interceptor {
             return CompletableFuture.completedFuture(false);
         }
         // Not on the connection's thread, since a login may wait for a person. If it fails, the refusal is told.
-        return CompletableFuture.supplyAsync(another, Thread::startVirtualThread)
+        return CompletableFuture.supplyAsync(() -> insteadOf.apply(token), Thread::startVirtualThread)
                 .thenApplyAsync(
                         newer -> {
                             token = newer;

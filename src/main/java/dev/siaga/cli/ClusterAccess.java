@@ -2,18 +2,17 @@ package dev.siaga.cli;
 
 import static io.fabric8.kubernetes.client.utils.Utils.isNotNullOrEmpty;
 
+import dev.siaga.adapter.wire.PemTls;
 import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.internal.CertUtils;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The client of one context, while it is put together. Its Config is changed in place: a copy by ConfigBuilder fills every empty field from the current
@@ -90,8 +88,7 @@ final class ClusterAccess {
         authority()
                 .ifPresent(pem -> told.put(
                         "certificate-authority-data", Base64.getEncoder().encodeToString(pem)));
-        Stream.ofNullable(cluster.getExtensions())
-                .flatMap(List::stream)
+        Kubeconfig.each(cluster.getExtensions())
                 .filter(extension -> "client.authentication.k8s.io/exec".equals(extension.getName()))
                 .forEach(extension -> told.put("config", extension.getExtension()));
         told.values().removeIf(Objects::isNull);
@@ -131,8 +128,9 @@ final class ClusterAccess {
         String chain = blocks(certificate.get(), "CERTIFICATE");
         show(chain, blocks(key.get(), "PRIVATE KEY"));
         try {
-            config.setClientKeyAlgo(CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(chain.getBytes(StandardCharsets.US_ASCII)))
+            config.setClientKeyAlgo(PemTls.certificates(chain).stream()
+                    .findFirst()
+                    .orElseThrow(GeneralSecurityException::new)
                     .getPublicKey()
                     .getAlgorithm());
             SSLUtils.keyManagers(config);

@@ -29,13 +29,13 @@ final class Kubeconfig {
     private final Map<String, KubeconfigUser> users = new HashMap<>();
     private final boolean fromEnvironment;
 
-    /** That file, or else those of {@code $KUBECONFIG} that exist. */
+    /** That file, or else those of {@code $KUBECONFIG} that can be read. */
     Kubeconfig(Optional<Path> named) {
         fromEnvironment = named.isEmpty();
         named.map(Stream::of)
                 .orElseGet(() -> io.fabric8.kubernetes.client.Config.getKubeconfigFilenames().stream()
                         .map(Path::of)
-                        .filter(Files::isRegularFile))
+                        .filter(file -> Files.isRegularFile(file) && Files.isReadable(file)))
                 .forEach(file -> parsed(file).ifPresent(content -> add(file, content)));
     }
 
@@ -118,7 +118,7 @@ final class Kubeconfig {
         return Serialization.unmarshal(Serialization.asJson(fields), kind);
     }
 
-    private static <T> Stream<T> each(List<T> orNull) {
+    static <T> Stream<T> each(List<T> orNull) {
         return Stream.ofNullable(orNull).flatMap(List::stream);
     }
 

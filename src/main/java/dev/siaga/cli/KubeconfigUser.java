@@ -25,7 +25,7 @@ final class KubeconfigUser {
         access.impersonate(user.getAs(), user.getAsGroups());
         access.impersonateFurther(user.getAsUid(), user.getAsUserExtra());
         if (user.getTokenFile() != null) {
-            access.use(new BearerToken(filedToken(), this::filedToken));
+            access.use(new BearerToken(filedToken(), _ -> filedToken()));
         } else if (user.getExec() != null && !hasCredentials()) {
             // Cities that share a user ask for one password, unless the program is told the cluster.
             boolean told = Boolean.TRUE.equals(user.getExec().getProvideClusterInfo());
@@ -33,7 +33,7 @@ final class KubeconfigUser {
                     told ? cluster.getName() : "",
                     _ -> new LoginProgram(user.getExec(), kubeconfig, told ? access.described(cluster) : Map.of()));
             LoginProgram.Login login = program.login();
-            access.use(new BearerToken(login.token(), () -> program.anew().token()));
+            access.use(new BearerToken(login.token(), program::insteadOf));
             if (!login.certificate().isEmpty()) {
                 access.show(login.certificate(), login.key());
             }

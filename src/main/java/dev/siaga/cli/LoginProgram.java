@@ -8,10 +8,8 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** The {@code exec} of a kubeconfig's user, run as kubectl runs it: without a shell, and with the terminal for what it says and asks. */
 final class LoginProgram {
@@ -40,7 +38,12 @@ final class LoginProgram {
         return last != null && Instant.now().isBefore(last.end()) ? last : anew();
     }
 
-    synchronized Login anew() {
+    /** Another city may have replaced it already. */
+    synchronized String insteadOf(String refusedToken) {
+        return (last.token().equals(refusedToken) ? anew() : login()).token();
+    }
+
+    private Login anew() {
         try {
             boolean interactive = interactive();
             synchronized (interactive ? TERMINAL : this) {
@@ -81,9 +84,8 @@ final class LoginProgram {
                                 : command)
                 .redirectError(Redirect.INHERIT)
                 .redirectInput(interactive ? Redirect.INHERIT : Redirect.PIPE);
-        Stream.ofNullable(exec.getArgs()).forEach(program.command()::addAll);
-        Stream.ofNullable(exec.getEnv())
-                .flatMap(List::stream)
+        Kubeconfig.each(exec.getArgs()).forEach(program.command()::add);
+        Kubeconfig.each(exec.getEnv())
                 .forEach(one -> program.environment().put(one.getName(), Objects.toString(one.getValue(), "")));
         Map<String, Object> spec = cluster.isEmpty()
                 ? Map.of("interactive", interactive)

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** A kubeconfig in several files, with the certificates, the token and the login program that it may name. */
 final class KubeconfigFiles {
@@ -37,6 +38,16 @@ final class KubeconfigFiles {
     /** As {@code $KUBECONFIG} lists them. */
     String paths() {
         return "%1$s/missing:%1$s/empty:%1$s/first:%1$s/second".formatted(folder);
+    }
+
+    /** As if {@code $KUBECONFIG} named them. */
+    <T> T inUse(Supplier<T> work) {
+        System.setProperty("kubeconfig", paths());
+        try {
+            return work.get();
+        } finally {
+            System.clearProperty("kubeconfig");
+        }
     }
 
     void kubeconfig(Doorman door, String cluster, String user) throws IOException {

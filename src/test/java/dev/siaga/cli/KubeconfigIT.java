@@ -2,18 +2,21 @@ package dev.siaga.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.lab.CertificateAuthority;
 import dev.siaga.lab.Command;
 import dev.siaga.lab.Tools;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KubeconfigIT {
     private static final String KUBECTL = Tools.installed().kubectl().toString();
     private static final String TRUST = "certificate-authority: ca.crt";
+    private static final String ENDED_AT_FIRST = "if [ -e once ]; then token new; else touch once; token ended; fi";
 
     private final CertificateAuthority authority = new CertificateAuthority("cluster");
     private final Doorman server = new Doorman(authority, "127.0.0.1");
@@ -152,10 +156,38 @@ class KubeconfigIT {
         assertEquals(1, files.logins().size());
     }
 
+    @Test
+    void cities_that_share_a_token_replace_it_once() throws IOException {
+        files.login(ENDED_AT_FIRST);
+        files.kubeconfig(server, TRUST, "exec: {LOGIN}");
+        var kubeconfig = files.inUse(() -> new Kubeconfig(Optional.empty()));
+
+        for (ClusterAccess access : List.of(kubeconfig.access("jakarta"), kubeconfig.access("medan"))) {
+            try (Cluster city = access.open("orders", 30_000)) {
+                assertThrows(Problem.Forbidden.class, () -> city.all(Pod.class));
+            }
+        }
+
+        assertEquals(2, files.logins().size());
+    }
+
+    @Test
+    void a_file_that_cannot_be_read_is_left_out() throws IOException {
+        files.kubeconfig(server, TRUST, "token: x");
+        // Not even root may read this one.
+        Path closed = Files.createSymbolicLink(folder.resolve("missing"), Path.of("/proc/sys/vm/drop_caches"));
+        assertTrue(Files.isRegularFile(closed) && !Files.isReadable(closed));
+
+        plugin();
+
+        assertEquals("token=x", server.heard(), said::toString);
+        Files.delete(closed); // or JUnit warns of the link
+    }
+
     /** Often, since the next request races with the end of the refused one. */
     @RepeatedTest(10)
     void a_token_that_has_ended_is_replaced() throws IOException {
-        files.login("if [ -e once ]; then token new; else touch once; token ended; fi");
+        files.login(ENDED_AT_FIRST);
         files.kubeconfig(server, TRUST, "exec: {LOGIN}");
 
         plugin();
@@ -230,15 +262,10 @@ class KubeconfigIT {
     }
 
     private int plugin(String... options) {
-        System.setProperty("kubeconfig", files.paths());
-        try {
-            return Plugin.run(
-                    new PrintWriter(said),
-                    new PrintWriter(said),
-                    words(options, "status").toArray(String[]::new));
-        } finally {
-            System.clearProperty("kubeconfig");
-        }
+        return files.inUse(() -> Plugin.run(
+                new PrintWriter(said),
+                new PrintWriter(said),
+                words(options, "status").toArray(String[]::new)));
     }
 
     private static List<String> words(String[] options, String... command) {

@@ -39,7 +39,7 @@ public final class PemTls extends BaseTlsConfiguration {
                 new SSLOptions().getEnabledSecureTransportProtocols());
     }
 
-    static Collection<? extends Certificate> certificates(String pem) throws CertificateException {
+    public static Collection<? extends Certificate> certificates(String pem) throws CertificateException {
         return CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
     }
