@@ -275,12 +275,13 @@ bench-start: $(if $(SIAGA_NATIVE),native-image,image) ## How soon the image's op
 	@$(IN_SANDBOX) dev.siaga.image.StartBenchMain $(RUN) target/image/siaga$(if $(SIAGA_NATIVE),-native).tar $(ROUNDS)
 
 ESTATES ?= 1000
+STANDBY ?= 0
 .PHONY: bench-scale
-bench-scale: jdk target/test.classpath ## ESTATES= estates on one operator: how evenly permits are renewed, and what that costs (docs/performance.md)
+bench-scale: jdk target/test.classpath ## ESTATES= estates on one operator, STANDBY= of them with their primary elsewhere: how evenly permits are renewed, and what that costs (docs/performance.md)
 	@tools/install kwok >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(CACHED)
-	@$(IN_SANDBOX) dev.siaga.lab.scale.ScaleBenchMain $(RUN) $(ESTATES)
+	@$(IN_SANDBOX) dev.siaga.lab.scale.ScaleBenchMain $(RUN) $(ESTATES) $(STANDBY)
 
 SEEDS ?= 1000
 FIRST ?= 1

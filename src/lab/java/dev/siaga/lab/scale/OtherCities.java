@@ -1,21 +1,24 @@
 package dev.siaga.lab.scale;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.siaga.lab.Progress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
- * The beacons of the other two cities of all estates, as their operators would renew them: each city through its own member of the quorum, under a
+ * The documents of the other two cities of all estates, as their operators would renew them: each city through its own member of the quorum, under a
  * session of its own. Many beacons go into one transaction, which costs the machine less than their own operators would, and the quorum as much to keep.
  */
 final class OtherCities implements AutoCloseable {
@@ -28,19 +31,27 @@ final class OtherCities implements AutoCloseable {
 
     private final QuorumAccess quorum;
     private final List<String> members;
-    private final List<String> namespaces;
+    private final List<ScaleEstate> estates;
+    private final SimulatedPatroni patroni;
     private final Progress progress;
+    private final Map<String, Future<?>> renewing = new HashMap<>();
+    private final Instant since = Instant.now();
     private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(CITIES.size());
     private final AtomicInteger late = new AtomicInteger();
 
     /**
      * @param members of these two cities at the quorum, in the order of their names
-     * @param namespaces those of the estates
      */
-    OtherCities(QuorumAccess quorum, List<String> members, List<String> namespaces, Progress progress) {
+    OtherCities(
+            QuorumAccess quorum,
+            List<String> members,
+            List<ScaleEstate> estates,
+            SimulatedPatroni patroni,
+            Progress progress) {
         this.quorum = quorum;
         this.members = members;
-        this.namespaces = namespaces;
+        this.estates = estates;
+        this.patroni = patroni;
         this.progress = progress;
     }
 
@@ -49,8 +60,16 @@ final class OtherCities implements AutoCloseable {
             var at = city;
             var lease = lease(members.get(city));
             renew(at, lease);
-            clock.scheduleAtFixedRate(() -> attempt(at, lease), RENEW_SECONDS, RENEW_SECONDS, TimeUnit.SECONDS);
+            renewing.put(
+                    CITIES.get(city),
+                    clock.scheduleAtFixedRate(
+                            () -> attempt(at, lease), RENEW_SECONDS, RENEW_SECONDS, TimeUnit.SECONDS));
         }
+    }
+
+    /** Its session ends by itself, and with it its beacons and its primacy. */
+    void loseBandung() {
+        renewing.get("bandung").cancel(false);
     }
 
     /** How many rounds failed or took longer than the time to the next. */
@@ -84,25 +103,37 @@ final class OtherCities implements AutoCloseable {
 
     private void renew(int city, String lease) throws IOException, InterruptedException {
         quorum.call(members.get(city), "lease/keepalive", "{\"ID\": \"%s\"}".formatted(lease));
-        var name = CITIES.get(city);
-        var value = base64("""
-                {"city":"%s","role":"STANDBY","members":2,"healthy":2,"systemIdentifier":"7710210265895350467","timeline":1,\
-                "position":%d,"permitEpoch":0,"fenceGraceMillis":32000,"fencedEpoch":0,"highestEpoch":0}""".formatted(name, SimulatedPatroni.position()));
-        for (List<String> some : parts()) {
-            var puts = some.stream()
-                    .map(namespace -> "{\"requestPut\": {\"key\": \"%s\", \"value\": \"%s\", \"lease\": \"%s\"}}"
-                            .formatted(base64("/siaga/%s/orders/cities/%s".formatted(namespace, name)), value, lease))
-                    .collect(joining(","));
-            quorum.call(members.get(city), "kv/txn", "{\"success\": [" + puts + "]}");
+        List<String> puts = estates.stream()
+                .flatMap(estate -> documents(CITIES.get(city), estate, lease))
+                .toList();
+        for (List<String> some :
+                puts.stream().gather(Gatherers.windowFixed(IN_ONE)).toList()) {
+            quorum.call(members.get(city), "kv/txn", "{\"success\": [" + String.join(",", some) + "]}");
         }
     }
 
-    private List<List<String>> parts() {
-        List<List<String>> parts = new ArrayList<>();
-        for (int from = 0; from < namespaces.size(); from += IN_ONE) {
-            parts.add(namespaces.subList(from, Math.min(namespaces.size(), from + IN_ONE)));
+    /** The city's beacon, and its primacy where it has that. */
+    private Stream<String> documents(String city, ScaleEstate estate, String lease) {
+        boolean primary = estate.primary().equals(city);
+        String database =
+                "\"city\":\"%s\",\"systemIdentifier\":\"%s\",\"timeline\":1,\"position\":%d,\"fenceGraceMillis\":32000"
+                        .formatted(city, SimulatedPatroni.SYSTEM, patroni.position(estate.standby()));
+        String beacon = put(estate, "cities/" + city, lease, """
+                {%s,"role":"%s","members":2,"healthy":2,"permitEpoch":%3$d,"fencedEpoch":0,"highestEpoch":%3$d}""".formatted(
+                        database, primary ? "PRIMARY" : "STANDBY", estate.standby() ? 1 : 0));
+        if (!primary) {
+            return Stream.of(beacon);
         }
-        return parts;
+        return Stream.of(
+                put(estate, "epoch", "0", """
+                        {%s,"epoch":1,"floor":0,"leaseMillis":%d,"since":"%s"}""".formatted(database, LEASE_SECONDS * 1000, since)),
+                put(estate, "holder", lease, "{\"city\":\"%s\",\"epoch\":1}".formatted(city)),
+                beacon);
+    }
+
+    private static String put(ScaleEstate estate, String key, String lease, String value) {
+        return "{\"requestPut\": {\"key\": \"%s\", \"value\": \"%s\", \"lease\": \"%s\"}}"
+                .formatted(base64("/siaga/%s/orders/%s".formatted(estate.namespace(), key)), base64(value), lease);
     }
 
     private static String base64(String text) {

@@ -7,9 +7,12 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** Watches all permits: when each was prolonged, and how long the proof behind it took to become a permit. */
 final class PermitWatch implements AutoCloseable {
@@ -77,21 +80,45 @@ final class PermitWatch implements AutoCloseable {
 
     /** How many permits let their city accept writes now. */
     int running() {
+        return withRunningPermit().size();
+    }
+
+    private Set<String> withRunningPermit() {
         var now = Instant.now();
-        return (int) informer.getStore().list().stream()
+        return informer.getStore().list().stream()
                 .filter(PermitWatch::primary)
                 .filter(lease -> lease.getSpec()
                         .getRenewTime()
                         .toInstant()
                         .plusSeconds(lease.getSpec().getLeaseDurationSeconds())
                         .isAfter(now))
+                .map(lease -> lease.getMetadata().getNamespace())
+                .collect(Collectors.toSet());
+    }
+
+    /** How many permits let their city stand by. */
+    int standingBy() {
+        return (int) informer.getStore().list().stream()
+                .filter(lease ->
+                        "standby".equals(lease.getMetadata().getAnnotations().get(ROLE)))
                 .count();
+    }
+
+    int guarded() {
+        return running() + standingBy();
     }
 
     /** How many estates had a permit, and have lost it. */
     int lost() {
-        int ever = last.size();
-        return Math.max(0, ever - running());
+        return lostWith(List.of());
+    }
+
+    /** Also those whose permit had ended before one of these renewals. Each counts once. */
+    int lostWith(List<Renewal> some) {
+        Set<String> lost = new HashSet<>(last.keySet());
+        lost.removeAll(withRunningPermit());
+        some.stream().filter(Renewal::lapsed).map(Renewal::namespace).forEach(lost::add);
+        return lost.size();
     }
 
     /** The highest epoch of any estate: more than 1 means that a primary was lost. */

@@ -1,6 +1,9 @@
 package dev.siaga.lab.scale;
 
 import static dev.siaga.lab.estate.Verdict.hundredths;
+import static dev.siaga.lab.scale.Seconds.at;
+import static dev.siaga.lab.scale.Seconds.of;
+import static dev.siaga.lab.scale.Seconds.seconds;
 
 import dev.siaga.incident.OperatorProcess;
 import dev.siaga.lab.Program;
@@ -16,13 +19,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * {@code make bench-scale}: so many estates on one operator, all with their primary here: how soon it holds primacy of all, how evenly it renews
- * their permits, what that costs, and whether they last through an election at the quorum and an upgrade.
- * Arguments: run folder, how many estates.
+ * {@code make bench-scale}: so many estates on one operator: how soon it guards all, how evenly it renews
+ * their permits, what that costs, and whether they last through an election at the quorum, an upgrade and the loss of a city.
+ * Arguments: run folder, how many estates, how many of them have their primary elsewhere.
  */
 public final class ScaleBenchMain {
     /** The defaults of a FailoverPolicy. */
-    private static final Duration LEASE = Duration.ofSeconds(15);
+    static final Duration LEASE = Duration.ofSeconds(15);
 
     private static final Duration RENEW_EVERY = Duration.ofSeconds(3);
     /** What a renewal may be late by: then two more tries fit into the lease. */
@@ -36,8 +39,6 @@ public final class ScaleBenchMain {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final Duration SETTLE = Duration.ofSeconds(20);
     private static final Duration STEADY = Duration.ofMinutes(1);
-    /** The longest that the quorum needs to choose another leader. */
-    private static final Duration ELECTION = Duration.ofSeconds(4);
 
     private static final Duration TELL_EVERY = Duration.ofSeconds(10);
     /** What a JVM chooses by itself inside the 512 MiB of the operator's manifest, in MiB. */
@@ -55,26 +56,31 @@ public final class ScaleBenchMain {
 
     /** Exits with 1 when an aim was missed, or nothing could be measured. */
     public static void main(String[] args) {
-        Program.end(() -> measure(Path.of(args[0]), Integer.parseInt(args[1])));
+        Program.end(() ->
+                measure(Path.of(args[0]), ScaleEstate.many(Integer.parseInt(args[1]), Integer.parseInt(args[2]))));
     }
 
-    private static boolean measure(Path run, int size) throws Exception {
+    private static boolean measure(Path run, List<ScaleEstate> estates) throws Exception {
         var progress = Progress.printing();
         progress.say("load average of the machine: " + Usage.load());
-        try (var city = ScaleCity.start(run, size, progress);
+        try (var city = ScaleCity.start(run, estates, progress);
                 var permits = new PermitWatch(city.admin())) {
             var bench = new ScaleBenchMain(city, permits, progress);
+            var faults = new ScaleFaults(city, permits, progress);
             List<Verdict> verdicts = new ArrayList<>();
             try {
                 verdicts.add(bench.begin());
                 Rest rest = bench.rest();
                 verdicts.add(bench.steady(rest));
                 verdicts.add(bench.cost(rest));
-                verdicts.add(bench.election());
+                verdicts.add(faults.election());
                 if (verdicts.getFirst().met() && rest.rates().roomForAnotherOperator()) {
-                    verdicts.add(bench.upgrade());
+                    verdicts.add(faults.upgrade(bench.options()));
                 } else {
                     progress.say("no upgrade is played: this machine has no processor time for a second operator");
+                }
+                if (!city.standby().isEmpty()) {
+                    verdicts.add(faults.lostCity());
                 }
             } finally {
                 verdicts.forEach(verdict -> verdict.print("met"));
@@ -100,22 +106,23 @@ public final class ScaleBenchMain {
         var used = Duration.ZERO;
         var patience = start.plus(PATIENCE);
         var tell = start;
-        while (permits.running() < city.size() && Instant.now().isBefore(patience)) {
+        while (permits.guarded() + permits.lost() < city.size() && Instant.now().isBefore(patience)) {
             used = city.operatorCpu();
             Thread.sleep(Duration.ofMillis(500));
             if (Instant.now().isAfter(tell)) {
                 tell = Instant.now().plus(TELL_EVERY);
-                progress.say("  %d of %d estates have a permit".formatted(permits.running(), city.size()));
+                progress.say("  %d of %d estates have a permit".formatted(permits.guarded(), city.size()));
             }
         }
         return new Verdict("scale-begin")
                 .tell("estates", "estates", city.size())
+                .tell("with their primary elsewhere", "standby", city.standby().size())
                 .expect(
                         "estates with a permit",
                         "held",
-                        permits.running(),
+                        permits.guarded(),
                         "all " + city.size(),
-                        permits.running() == city.size())
+                        permits.guarded() == city.size())
                 .expect("estates that have lost their permit", "lost", permits.lost(), "0", permits.lost() == 0)
                 .tell("until the last had one, s", "took_s", seconds(Duration.between(start, Instant.now())))
                 .tell("processor time until then, s", "cpu_s", seconds(used));
@@ -156,7 +163,12 @@ public final class ScaleBenchMain {
         return new Verdict("scale-steady")
                 .tell("estates", "estates", city.size())
                 .tell("renewals of permits", "renewals", renewals.size())
-                .expect("estates whose permit was renewed", "renewed", renewed, "all", renewed == city.size())
+                .expect(
+                        "estates whose permit was renewed",
+                        "renewed",
+                        renewed,
+                        "all primaries",
+                        renewed == city.size() - city.standby().size())
                 .tell("renewal late by, median, s", "late_p50_s", of(lateBy, 0.5))
                 .expect(
                         "renewal late by, p99, s",
@@ -180,7 +192,7 @@ public final class ScaleBenchMain {
     private Verdict cost(Rest rest) throws IOException {
         var rates = rest.rates();
         // One that isn't guarded costs much less.
-        var guarded = Math.max(1, rest.renewed());
+        var guarded = Math.max(1, rest.renewed() + permits.standingBy());
         return new Verdict("scale-cost")
                 .tell("estates whose permit was renewed", "renewed", rest.renewed())
                 .tell("operator: cores", "operator_cores", hundredths(rates.operatorCores()))
@@ -213,53 +225,5 @@ public final class ScaleBenchMain {
                 .tell("simulation: cores", "simulation_cores", hundredths(rates.simulationCores()))
                 .tell("beacons of other cities that came late", "late_beacons", rest.lateBeacons())
                 .tell("load average", "load", Usage.load());
-    }
-
-    /** All estates have news at the same moment, twice. Telling it must cost none its permit. */
-    private Verdict election() throws InterruptedException {
-        progress.say("the quorum is silent for %d s, as during an election".formatted(ELECTION.toSeconds()));
-        var start = Instant.now();
-        city.freezeQuorum(ELECTION);
-        return survived("scale-election", start);
-    }
-
-    /** The new operator knows nothing, and needs most of the processors to learn it. */
-    private Verdict upgrade() throws IOException, InterruptedException {
-        progress.say("another operator starts, and the first one ends when that is ready");
-        var start = Instant.now();
-        city.replaceOperator(options());
-        progress.say("the first one has ended");
-        return survived("scale-upgrade", start);
-    }
-
-    private Verdict survived(String name, Instant start) throws InterruptedException {
-        Thread.sleep(LEASE.multipliedBy(2));
-        var renewals = permits.since(start);
-        var lost = permits.lost()
-                + renewals.stream().filter(PermitWatch.Renewal::lapsed).count();
-        return new Verdict(name)
-                .tell("estates with a permit", "held", permits.running())
-                .tell(
-                        "between two renewals, at most, s",
-                        "gap_max_s",
-                        of(
-                                renewals.stream()
-                                        .map(PermitWatch.Renewal::gap)
-                                        .sorted()
-                                        .toList(),
-                                1))
-                .expect("permits that ended", "lost", lost, "0", lost == 0);
-    }
-
-    private static Duration at(List<Duration> sorted, double share) {
-        return sorted.get((int) Math.min(sorted.size() - 1, Math.floor(share * sorted.size())));
-    }
-
-    private static String of(List<Duration> sorted, double share) {
-        return sorted.isEmpty() ? "none" : seconds(at(sorted, share));
-    }
-
-    private static String seconds(Duration duration) {
-        return hundredths(duration.toMillis() / 1000.0);
     }
 }

@@ -7,7 +7,6 @@ import dev.siaga.lab.Network;
 import dev.siaga.lab.Niceness;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.SingleCity;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -19,47 +18,43 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 
-/**
- * Jakarta with the packaged operator, a quorum over three cities, fake Nodes and so many estates whose primary is here, each in a namespace of its
- * own and as a user writes it who leaves out whatever has a default.
- */
+/** Jakarta with the packaged operator, a quorum over three cities, fake Nodes and many estates, each in a namespace of its own. */
 final class ScaleCity implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final int AT_ONCE = 8;
 
     private final SingleCity city;
     private final Path folder;
-    private final List<String> namespaces;
+    private final List<ScaleEstate> estates;
     private final SimulatedPatroni patroni;
     private final QuorumAccess quorum;
     private OperatorProcess operator;
     private Kwok kwok;
     private OtherCities others;
 
-    private ScaleCity(SingleCity city, Path folder, int size) throws IOException {
+    private ScaleCity(SingleCity city, Path folder, List<ScaleEstate> estates) throws IOException {
         this.city = city;
         this.folder = folder;
-        namespaces = IntStream.rangeClosed(1, size)
-                .mapToObj("estate-%04d"::formatted)
-                .toList();
+        this.estates = estates;
         patroni = new SimulatedPatroni();
         quorum = QuorumAccess.with(city.quorumCredentials());
         operator = new OperatorProcess(city, folder);
     }
 
-    static ScaleCity start(Path run, int size, Progress progress) throws Exception {
+    static ScaleCity start(Path run, List<ScaleEstate> estates, Progress progress) throws Exception {
         var folder = fresh(run.toAbsolutePath().resolve("scale"));
         var single = SingleCity.startWithQuorum(folder);
         progress.say("a city's control plane and a quorum over three cities are ready; logs in " + folder);
         // One server is all members.
         Network.answerAt(Kwok.PODS);
         single.prepareForOperator();
-        var city = new ScaleCity(single, folder, size);
+        var city = new ScaleCity(single, folder, estates);
         try {
             city.deploy(progress);
             return city;
@@ -72,49 +67,43 @@ final class ScaleCity implements AutoCloseable {
 
     private void deploy(Progress progress) throws Exception {
         kwok = Kwok.start(admin(), city.kubeconfig(), folder);
-        forEach(namespaces, name -> create(NAMESPACE, name, 0));
-        forEach(namespaces, this::deploy);
+        forEach(estate -> create(estate.namespaceManifest()));
+        forEach(this::deploy);
         await("all Pods to run")
                 .atMost(PATIENCE)
                 .pollInterval(Duration.ofSeconds(2))
                 .until(this::addressed);
-        progress.say(
-                "%d namespaces, each with two fake Pods and the manifests of an estate".formatted(namespaces.size()));
+        progress.say("%d namespaces, each with two fake Pods and the manifests of an estate".formatted(estates.size()));
         others = new OtherCities(
                 quorum,
                 SingleCity.quorumEndpoints()
                         .subList(1, SingleCity.quorumEndpoints().size()),
-                namespaces,
+                estates,
+                patroni,
                 progress);
         others.start();
         progress.say("the other two cities' beacons are renewed every three seconds");
     }
 
-    private void deploy(String namespace) {
-        for (int member = 0; member < 2; member++) {
-            var number = member;
+    private void deploy(ScaleEstate estate) {
+        for (String pod : List.of(estate.podManifest(0), estate.podManifest(1))) {
             // Until the namespace has its service account nothing may run there.
-            await("a Pod in " + namespace)
+            await("a Pod in " + estate.namespace())
                     .atMost(PATIENCE)
                     .ignoreExceptionsMatching(e -> e instanceof KubernetesClientException k && k.getCode() == 403)
                     .until(() -> {
-                        create(POD, namespace, number);
+                        create(pod);
                         return true;
                     });
         }
-        city.client()
-                .load(new ByteArrayInputStream(ESTATE.formatted(namespace).getBytes(StandardCharsets.UTF_8)))
-                .items()
-                .forEach(resource -> city.client().resource(resource).create());
+        create(estate.manifests());
     }
 
-    private void create(String manifest, String namespace, int member) {
-        String text = manifest.formatted(namespace, member, Kwok.node(namespaces.indexOf(namespace) * 2 + member + 1));
-        HasMetadata resource = city.client()
-                .load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
+    private void create(String manifests) {
+        city.client()
+                .load(new ByteArrayInputStream(manifests.getBytes(StandardCharsets.UTF_8)))
                 .items()
-                .getFirst();
-        city.client().resource(resource).create();
+                .forEach(resource -> city.client().resource(resource).create());
     }
 
     private boolean addressed() {
@@ -124,11 +113,19 @@ final class ScaleCity implements AutoCloseable {
                         .toList();
         running.forEach(pod ->
                 patroni.serve(pod.getStatus().getPodIP(), pod.getMetadata().getName()));
+        Set<String> standby = standby();
+        running.stream()
+                .filter(pod -> standby.contains(pod.getMetadata().getNamespace()))
+                .collect(Collectors.groupingBy(
+                        pod -> pod.getMetadata().getNamespace(),
+                        Collectors.mapping(pod -> pod.getStatus().getPodIP(), Collectors.toList())))
+                .values()
+                .forEach(patroni::standBy);
         return running.stream()
                         .map(pod -> pod.getStatus().getPodIP())
                         .distinct()
                         .count()
-                == 2L * namespaces.size();
+                == 2L * estates.size();
     }
 
     void startOperator(List<String> options) throws IOException {
@@ -168,12 +165,30 @@ final class ScaleCity implements AutoCloseable {
         city.freezeQuorum(time);
     }
 
+    /** Its operator and its databases; its member of the quorum goes on. */
+    void loseBandung() {
+        patroni.loseBandung();
+        others.loseBandung();
+    }
+
+    boolean promoted(String address) {
+        return patroni.promoted(address);
+    }
+
     KubernetesClient admin() {
         return city.client();
     }
 
+    /** The namespaces of the estates whose primary is elsewhere. */
+    Set<String> standby() {
+        return estates.stream()
+                .filter(ScaleEstate::standby)
+                .map(ScaleEstate::namespace)
+                .collect(Collectors.toSet());
+    }
+
     int size() {
-        return namespaces.size();
+        return estates.size();
     }
 
     /** How often the quorum's beacons of other cities came late: then the machine is too slow to judge the operator on. */
@@ -189,10 +204,10 @@ final class ScaleCity implements AutoCloseable {
                 quorum.metrics(SingleCity.quorumEndpoints().getFirst()));
     }
 
-    private static void forEach(List<String> names, Consumer<String> act) throws Exception {
+    private void forEach(Consumer<ScaleEstate> act) throws Exception {
         try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
-            List<? extends Future<?>> all = names.stream()
-                    .map(name -> threads.submit(() -> act.accept(name)))
+            List<? extends Future<?>> all = estates.stream()
+                    .map(estate -> threads.submit(() -> act.accept(estate)))
                     .toList();
             for (Future<?> one : all) {
                 one.get();
@@ -225,64 +240,4 @@ final class ScaleCity implements AutoCloseable {
         patroni.close();
         city.close();
     }
-
-    private static final String NAMESPACE = """
-            apiVersion: v1
-            kind: Namespace
-            metadata: {name: %1$s}
-            """;
-
-    private static final String POD = """
-            apiVersion: v1
-            kind: Pod
-            metadata:
-              name: orders-db-%2$d
-              namespace: %1$s
-              labels: {application: patroni, cluster-name: orders-db}
-            spec:
-              nodeName: %3$s
-              automountServiceAccountToken: false
-              containers:
-                - name: patroni
-                  image: ghcr.io/zalando/spilo-17:4.0-p2
-                  livenessProbe:
-                    httpGet: {path: /liveness, port: 8008}
-                    periodSeconds: 10
-                    timeoutSeconds: 5
-                    failureThreshold: 1
-                    terminationGracePeriodSeconds: 1
-            """;
-
-    private static final String ESTATE = """
-            apiVersion: siaga.dev/v1alpha1
-            kind: FailoverPolicy
-            metadata: {name: orders, namespace: %1$s}
-            spec:
-              cities: [jakarta, bandung, surabaya]
-              preferredPrimary: jakarta
-            ---
-            apiVersion: siaga.dev/v1alpha1
-            kind: CityCluster
-            metadata: {name: jakarta, namespace: %1$s}
-            spec:
-              patroni: {scope: orders-db}
-              streaming: {host: 10.10.254.10}
-              nearest: [bandung, surabaya]
-            ---
-            apiVersion: siaga.dev/v1alpha1
-            kind: CityCluster
-            metadata: {name: bandung, namespace: %1$s}
-            spec:
-              patroni: {scope: orders-db}
-              streaming: {host: 10.20.254.10}
-              nearest: [jakarta, surabaya]
-            ---
-            apiVersion: siaga.dev/v1alpha1
-            kind: CityCluster
-            metadata: {name: surabaya, namespace: %1$s}
-            spec:
-              patroni: {scope: orders-db}
-              streaming: {host: 10.30.254.10}
-              nearest: [bandung, jakarta]
-            """;
 }
