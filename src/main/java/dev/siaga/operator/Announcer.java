@@ -96,6 +96,7 @@ public class Announcer {
     }
 
     private void write(Whose about, Event event, Instant until) {
+        Brake.FOR_PERMITS.await();
         RightOfWay.OF_RENEWALS.give();
         try {
             create(event);

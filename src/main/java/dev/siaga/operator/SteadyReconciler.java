@@ -72,6 +72,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
         if (sent.remove(Whose.of(resource))) {
             refusals.taken(Whose.of(resource), ITS_STATUS);
         }
+        Brake.FOR_PERMITS.await();
         try {
             return withinAMinute(follow(resource, context));
         } catch (Error e) {

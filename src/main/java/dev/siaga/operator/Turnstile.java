@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 public final class Turnstile {
     private static final Duration MOMENT = Duration.ofMillis(250);
     private static final Duration LONG = Duration.ofSeconds(2);
+    private static final BooleanSupplier NEVER = () -> false;
 
     private static final class Visit {
         private final Thread thread = Thread.currentThread();
@@ -26,16 +28,18 @@ public final class Turnstile {
 
     private final IntSupplier places;
     private final boolean givesWay;
+    private final BooleanSupplier braked;
     private final Supplier<Duration> keptFor;
     private final Deque<Visit> waiting = new ArrayDeque<>();
     private final Deque<Visit> inside = new ArrayDeque<>();
 
     /** @param keptFor how long each keeps its place while others wait */
     public Turnstile(int places, Duration keptFor) {
-        this(() -> places, () -> keptFor, false);
+        this(() -> places, () -> keptFor, false, NEVER);
     }
 
-    private Turnstile(IntSupplier places, Supplier<Duration> keptFor, boolean givesWay) {
+    Turnstile(IntSupplier places, Supplier<Duration> keptFor, boolean givesWay, BooleanSupplier braked) {
+        this.braked = braked;
         this.givesWay = givesWay;
         this.places = places;
         this.keptFor = keptFor;
@@ -43,25 +47,26 @@ public final class Turnstile {
 
     /** For work that nobody is waiting for. It gives way to renewals. */
     public static Turnstile unhurried() {
-        return new Turnstile(() -> 3, () -> LONG, true);
+        return new Turnstile(() -> 3, () -> LONG, true, Brake.FOR_PERMITS::holds);
     }
 
     /** For work that a failover may be waiting for. */
     public static Turnstile brisk() {
-        return new Turnstile(Turnstile::briskPlaces, () -> MOMENT, false);
+        return new Turnstile(Turnstile::briskPlaces, () -> MOMENT, false, Brake.FOR_PERMITS::holds);
     }
 
-    /** The same, and however many hang, on average one passes in this time. */
+    /** For work that renewals need too. However many hang, on average one passes in this time. */
     public static Turnstile briskAtLeast(Supplier<Duration> oneIn) {
         return new Turnstile(
                 Turnstile::briskPlaces,
                 () -> Collections.min(List.of(MOMENT, oneIn.get().multipliedBy(briskPlaces()))),
-                false);
+                false,
+                NEVER);
     }
 
     /** For work that asks only the API server: while that answers late, more questions don't help. */
     public static Turnstile patient() {
-        return new Turnstile(Turnstile::briskPlaces, () -> LONG, false);
+        return new Turnstile(Turnstile::briskPlaces, () -> LONG, false, NEVER);
     }
 
     private static int briskPlaces() {
@@ -97,13 +102,16 @@ public final class Turnstile {
         admit();
     }
 
-    /** Only the first in line watches the clock. */
+    /** Only the first in line watches the clock and the brake. */
     private synchronized long toWait(Visit visit) {
         admit();
         if (visit.admitted) {
             return 0;
         }
-        return waiting.getFirst() == visit ? stillKept() : Long.MAX_VALUE;
+        if (waiting.getFirst() != visit) {
+            return Long.MAX_VALUE;
+        }
+        return hasRoom() ? Brake.AGAIN.toNanos() : Math.min(stillKept(), Brake.AGAIN.toNanos());
     }
 
     private synchronized void leave(Visit visit) {
@@ -119,7 +127,7 @@ public final class Turnstile {
     /** Nobody has to wake up for the next to pass: on a busy machine that takes longer than the work. */
     private void admit() {
         Visit first = waiting.peekFirst();
-        while (!waiting.isEmpty() && (inside.size() < places.getAsInt() || stillKept() <= 0)) {
+        while (!waiting.isEmpty() && hasRoom() && !braked.getAsBoolean()) {
             if (inside.size() == places.getAsInt()) {
                 inside.removeFirst();
             }
@@ -132,6 +140,10 @@ public final class Turnstile {
         if (waiting.peekFirst() != first) {
             wake(waiting.peekFirst());
         }
+    }
+
+    private boolean hasRoom() {
+        return inside.size() < places.getAsInt() || stillKept() <= 0;
     }
 
     private long stillKept() {

@@ -81,6 +81,13 @@ public class Adoptions {
         }
     }
 
+    /** A renewal has had its turn. One that waits for longer than a round misses the next, which a first permit would need. */
+    synchronized void waited(long since, Duration every, long now) {
+        if (now - since > every.toNanos()) {
+            rest(now, every);
+        }
+    }
+
     private boolean followsSlowRound(long round, Duration every) {
         return slowRound.isPresent() && Math.round((double) (round - slowRound.getAsLong()) / every.toNanos()) == 1;
     }

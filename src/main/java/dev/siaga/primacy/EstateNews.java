@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -106,6 +107,7 @@ class EstateNews {
     private boolean all;
     private volatile Crowd crowd = new Crowd(0);
     private volatile long busy;
+    private volatile Consumer<EstateRuntime> atOnce = _ -> {};
 
     EstateNews(EstateRegistry estates, Lead lead, PrimacyMetrics metrics) {
         this.estates = estates;
@@ -113,7 +115,9 @@ class EstateNews {
         this.metrics = metrics;
     }
 
-    EventSource<?, FailoverPolicy> events() {
+    /** @param atOnce is told of each estate with news, before its turn comes. It must not wait */
+    EventSource<?, FailoverPolicy> events(Consumer<EstateRuntime> atOnce) {
+        this.atOnce = atOnce;
         return events;
     }
 
@@ -156,6 +160,7 @@ class EstateNews {
 
     private void look(EstateRuntime estate) {
         if (isNew(estate)) {
+            atOnce.accept(estate);
             events.propagateEvent(
                     new ResourceID(estate.key().policy(), estate.key().namespace()));
         }

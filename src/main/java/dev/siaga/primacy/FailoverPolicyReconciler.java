@@ -19,6 +19,7 @@ import dev.siaga.quorum.QuorumReader;
 import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.FailoverDecision.Promote;
+import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.traffic.NamesStatus;
@@ -57,6 +58,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private final PublicNames names;
     private final DecisionReports reports;
     private final Errands<EstateKey> leading = new Errands<>(Turnstile.brisk());
+    private final Turnstile turns = Turnstile.brisk();
     private final QuorumMembers members;
     private final EstateNews news;
 
@@ -90,11 +92,16 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
 
     @Override
     public List<EventSource<?, FailoverPolicy>> prepareEventSources(EventSourceContext<FailoverPolicy> context) {
-        return List.of(news.events());
+        return List.of(news.events(this::leadOutOfTurn));
     }
 
+    /** A few at a time: all the framework's threads together would leave renewals no processor time. */
     @Override
     protected UpdateControl<FailoverPolicy> follow(FailoverPolicy policy, Context<FailoverPolicy> context) {
+        return estates.crowd().many() ? turns.get(() -> turn(policy, context)) : turn(policy, context);
+    }
+
+    private UpdateControl<FailoverPolicy> turn(FailoverPolicy policy, Context<FailoverPolicy> context) {
         EstateKey key = EstateKey.of(policy);
         Optional<EstateRuntime> estate = estates.find(key);
         Optional<String> unusable = estates.unusable(key);
@@ -111,7 +118,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             reader.refresh(estate.get());
         }
         if (estate.get().looks().awaitsAnother() || estate.get().looks().presses()) {
-            lead(policy, estate.get()); // clients wait for a new primary: before all that is still to be done for it
+            lead(estate.get()); // clients wait for a new primary: before all that is still to be done for it
         }
         Optional<Step> first = step(policy, estate.get());
         if (first.isEmpty()) {
@@ -134,7 +141,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(again);
         }
         refusals().guard(Whose.of(policy), "its public names", () -> names.follow(policy, estate.get()));
-        lead(policy, estate.get());
+        lead(estate.get());
         taken.forEach(each -> tell(policy, estate.get(), each));
         Step last = step;
         return report(
@@ -216,9 +223,20 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     }
 
     /** In a thread of its own: an API server that takes its time to refuse a Service keeps nobody from deciding. */
-    private void lead(FailoverPolicy policy, EstateRuntime estate) {
+    private void lead(EstateRuntime estate) {
         Runnable turn = () -> traffic.follow(estate).ifPresent(city -> reports.led(estate, city));
-        leading.run(estate.key(), () -> refusals().guard(Whose.of(policy), "leading writers and readers", turn));
+        leading.run(estate.key(), () -> refusals().guard(estate.key().whose(), "leading writers and readers", turn));
+    }
+
+    /** When many move at once, the next turn of one that was promoted comes only after all others were. Its clients needn't wait for that. */
+    private void leadOutOfTurn(EstateRuntime estate) {
+        if (estates.crowd().many()
+                && !(estate.permit() instanceof Permit.Absent)
+                && !estate.stopped()
+                && estate.looks().lookedOnce()
+                && !FirstLook.isAwaited(estate)) {
+            lead(estate);
+        }
     }
 
     /** Incidents are declared for the namespace's sake. */

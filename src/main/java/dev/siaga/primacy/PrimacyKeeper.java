@@ -11,7 +11,6 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.fence.Permits;
-import dev.siaga.operator.Turnstile;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.QuorumWrites;
@@ -41,10 +40,8 @@ import org.jboss.logging.Logger;
 public class PrimacyKeeper {
     private static final Logger LOG = Logger.getLogger(PrimacyKeeper.class);
 
-    /** For the requests that each estate makes by itself. */
-    private final Turnstile inTurn = new Turnstile(16, Duration.ofSeconds(1));
-
-    private final Renewals renewals;
+    private final RenewalLane ofHolders;
+    private final RenewalLane ofOthers;
     private final Permits permits;
     private final QuorumReader reader;
     private final RenewalMetrics metrics;
@@ -53,7 +50,8 @@ public class PrimacyKeeper {
     private final Map<EstateRuntime, Permits.Stored> written = Collections.synchronizedMap(new WeakHashMap<>());
 
     PrimacyKeeper(Etcd etcd, Permits permits, QuorumReader reader, RenewalMetrics metrics, Adoptions adoptions) {
-        this.renewals = new Renewals(etcd);
+        this.ofHolders = new RenewalLane(etcd);
+        this.ofOthers = new RenewalLane(etcd);
         this.permits = permits;
         this.reader = reader;
         this.metrics = metrics;
@@ -63,7 +61,8 @@ public class PrimacyKeeper {
     /** Reads the permit once, also where no session proves anything: nothing is decided before. */
     void learn(EstateRuntime estate) {
         if (!estate.permitSight().known()) {
-            estate.permitLearned(inTurn.get(() -> permits.read(estate.key())).permit());
+            estate.permitLearned(
+                    lane(estate).api().get(() -> permits.read(estate.key())).permit());
         }
     }
 
@@ -78,7 +77,7 @@ public class PrimacyKeeper {
         }
         if (held(estate).isEmpty()) {
             if (!estate.permitSight().isFinal()) {
-                inTurn.run(() -> PermitRequest.timed(estate, () -> permits.seal(estate, stored)));
+                ofOthers.api().run(() -> PermitRequest.timed(estate, () -> permits.seal(estate, stored)));
             } else {
                 permits.protect(stored);
             }
@@ -93,7 +92,12 @@ public class PrimacyKeeper {
 
     private Permits.Stored read(EstateRuntime estate) {
         written.remove(estate);
-        Permits.Stored stored = inTurn.get(() -> PermitRequest.timed(estate, () -> permits.read(estate.key())));
+        long came = estate.clock().nanoTime();
+        Permits.Stored stored = lane(estate).api().get(() -> {
+            adoptions.waited(
+                    came, estate.estate().timing().renewEvery(), estate.clock().nanoTime());
+            return PermitRequest.timed(estate, () -> permits.read(estate.key()));
+        });
         estate.permitSeen(stored.permit());
         estate.guard().permitKept(stored.kept());
         return stored;
@@ -131,6 +135,10 @@ public class PrimacyKeeper {
                 .flatMap(h -> reading.epoch().filter(e -> e.epoch() == h.epoch()));
     }
 
+    private RenewalLane lane(EstateRuntime estate) {
+        return held(estate).isPresent() ? ofHolders : ofOthers;
+    }
+
     private void publish(EstateRuntime estate, Sessions.Proof session) {
         applied(
                 estate,
@@ -165,7 +173,7 @@ public class PrimacyKeeper {
 
     /** Every city writes at each renewal: so each knows at once when the quorum takes no writes. */
     private boolean applied(EstateRuntime estate, Txn txn) {
-        QuorumAnswer<TxnResult> answer = renewals.write(txn, estate.patience());
+        QuorumAnswer<TxnResult> answer = lane(estate).quorum().write(txn, estate.patience());
         estate.sight().wrote(answer, estate.estate().timing());
         if (answer instanceof QuorumAnswer.Unavailable<?> silence
                 && silence.ambiguous()
@@ -223,9 +231,11 @@ public class PrimacyKeeper {
     /** False when another replica wrote in between. Only who has something to write waits for a turn, and by then the permit may have ended. */
     private boolean extend(EstateRuntime estate, Permits.Stored stored, Sessions.Proof session, Timing timing) {
         return extension(estate, stored.permit(), session, timing).isEmpty()
-                || inTurn.get(() -> extension(estate, stored.permit(), session, timing)
-                        .map(next -> write(estate, stored, next, session, timing))
-                        .orElse(true));
+                || ofHolders
+                        .api()
+                        .get(() -> extension(estate, stored.permit(), session, timing)
+                                .map(next -> write(estate, stored, next, session, timing))
+                                .orElse(true));
     }
 
     /** Empty when the permit stays as it is. */

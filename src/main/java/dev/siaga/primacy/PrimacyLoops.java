@@ -8,6 +8,7 @@ import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.GuardWatch;
+import dev.siaga.operator.Brake;
 import dev.siaga.operator.Chores;
 import dev.siaga.operator.Loop;
 import dev.siaga.operator.Refusals;
@@ -120,6 +121,7 @@ public class PrimacyLoops {
     }
 
     private void look() {
+        Brake.FOR_PERMITS.press(OverduePermits.many(estates.all()));
         refusals.forgetOld();
         LookPace pace = LookPace.of(estates.all(), lookEvery);
         share = LookPace.share(estates.all());

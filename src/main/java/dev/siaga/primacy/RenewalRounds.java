@@ -107,7 +107,10 @@ final class RenewalRounds {
             Optional<Sessions.Proof> proven = proof.get();
             List<EstateRuntime> due = members.stream().filter(isDue).toList();
             proven.ifPresentOrElse(
-                    session -> RenewalOrder.of(due).forEach(estate -> renew(estate, session, ahead)),
+                    session -> RenewalOrder.of(due).stream()
+                            // The first look reads the permit, and nothing is renewed before it.
+                            .filter(estate -> estate.permitSight().known())
+                            .forEach(estate -> renew(estate, session, ahead)),
                     () -> sessions.refusal(lease)
                             .ifPresent(why -> due.forEach(estate -> keeper.unproven(estate, why))));
         });

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -113,5 +114,20 @@ class TurnstileTest {
         chores.begin("orders", () -> passed.add(3));
 
         await().until(() -> passed.equals(List.of(0, 1, 3)));
+    }
+
+    @Test
+    void a_brake_keeps_free_places_empty_and_afterwards_the_line_goes_on_in_order() {
+        var braked = new AtomicBoolean();
+        var turnstile = new Turnstile(() -> 1, () -> FOR_EVER, false, braked::get);
+        come(turnstile, 2);
+        braked.set(true);
+        ends.getFirst().complete(null);
+        come(turnstile, 1);
+        await().pollDelay(Brake.AGAIN.multipliedBy(3)).until(() -> passed.equals(List.of(0)));
+
+        braked.set(false);
+
+        await().until(() -> passed.equals(List.of(0, 1)));
     }
 }

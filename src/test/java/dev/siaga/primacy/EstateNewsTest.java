@@ -97,8 +97,9 @@ class EstateNewsTest {
     @Test
     void after_a_look_nobody_waits_for_the_next_turn_where_a_step_may_come_any_moment() {
         List<Event> told = new ArrayList<>();
-        news.events().setEventHandler(told::add);
-        news.events().start();
+        var events = news.events(_ -> {});
+        events.setEventHandler(told::add);
+        events.start();
         looked(100, "10.0.0.1", Member.Role.REPLICA);
 
         news.looked(estate);

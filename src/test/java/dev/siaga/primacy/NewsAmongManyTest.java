@@ -5,6 +5,7 @@ import static dev.siaga.estate.GivenEstate.JAKARTA;
 import static dev.siaga.estate.GivenEstate.beacon;
 import static dev.siaga.estate.GivenEstate.epoch;
 import static dev.siaga.estate.GivenEstate.holder;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +19,9 @@ import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +31,7 @@ class NewsAmongManyTest {
 
     private final TurnedClock clock = new TurnedClock();
     private final EstateRuntime estate = GivenEstate.at(clock);
+    private final List<EstateRuntime> toldAtOnce = new ArrayList<>();
 
     private EstateNews among(int estates) {
         GivenEstate.hears(estate, HELD);
@@ -51,8 +55,9 @@ class NewsAmongManyTest {
         sees(Member.Role.PRIMARY);
         var news =
                 new EstateNews(new GivenEstates(all, clock), new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()));
-        news.events().setEventHandler(_ -> {});
-        news.events().start();
+        var events = news.events(toldAtOnce::add);
+        events.setEventHandler(_ -> {});
+        events.start();
         news.look();
         assertFalse(news.isNew(estate));
         return news;
@@ -124,5 +129,18 @@ class NewsAmongManyTest {
         GivenEstate.hears(estate, Map.of("holder", holder(BANDUNG, 1), "epoch", epoch(BANDUNG, 1)));
 
         assertTrue(news.isNew(estate));
+    }
+
+    @Test
+    void news_is_told_before_any_turn_and_only_once() {
+        EstateNews news = among(31);
+        toldAtOnce.clear();
+        sees(Member.Role.REPLICA);
+
+        for (int look = 0; look < 4; look++) {
+            news.look();
+        }
+
+        assertEquals(List.of(estate), toldAtOnce);
     }
 }

@@ -3,6 +3,7 @@ package dev.siaga.primacy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Refusals;
@@ -74,7 +75,7 @@ class RenewalRoundsTest {
 
     @Test
     void after_an_election_the_permits_of_many_are_counted_from_a_new_answer_and_renewed_once() {
-        List<EstateRuntime> many = Collections.nCopies(100, GivenEstate.at(clock));
+        List<EstateRuntime> many = Collections.nCopies(100, known());
         answeredAfter = Duration.ofSeconds(4);
 
         rounds.turn(many);
@@ -89,9 +90,25 @@ class RenewalRoundsTest {
     void few_are_renewed_at_once_also_after_a_late_answer() {
         answeredAfter = Duration.ofSeconds(4);
 
-        rounds.turn(List.of(GivenEstate.at(clock)));
+        rounds.turn(List.of(known()));
 
         assertEquals(List.of(0L), keptAliveAt);
         await().until(() -> countedFrom.contains(0L));
+    }
+
+    @Test
+    void an_estate_whose_permit_no_look_has_read_takes_no_place_in_the_line() {
+        rounds.turn(List.of(GivenEstate.of(new EstateKey("shop", "orders"), GivenEstate.JAKARTA, clock)));
+        clock.passes(Duration.ofSeconds(2));
+        rounds.turn(List.of(known()));
+
+        await().until(() -> countedFrom.contains(2L));
+        assertEquals(List.of(2L), List.copyOf(countedFrom));
+    }
+
+    private EstateRuntime known() {
+        EstateRuntime estate = GivenEstate.at(clock);
+        estate.permitSeen(new Permit.Standby(1));
+        return estate;
     }
 }
