@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The quorum: one member per city and what a majority of them agreed on. Its leader counts the leases, by its own clock; a new leader counts
@@ -255,7 +256,9 @@ final class SimEtcd {
                 yield new OperationResult.Stored();
             }
             case Operation.Delete(String key) -> new OperationResult.Deleted(pairs.remove(key) == null ? 0 : 1);
-            case Operation.Get _, Operation.GetWithoutValue _, Operation.RangeOfLast _, Operation.Step _ ->
+            case Operation.Get(String key) ->
+                new OperationResult.Found(Stream.ofNullable(pairs.get(key)).toList());
+            case Operation.GetWithoutValue _, Operation.RangeOfLast _, Operation.Step _ ->
                 throw new IllegalStateException("not used by the protocol");
         };
     }

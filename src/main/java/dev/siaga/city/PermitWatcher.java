@@ -63,8 +63,7 @@ class PermitWatcher implements Watcher {
 
     private static boolean renewedLately(EstateRuntime estate) {
         return estate.permit() instanceof Permit.Primary permit
-                && permit.until()
-                        .minus(estate.estate().timing().permit())
+                && permit.renewedAt(estate.estate().timing())
                         .plus(LATELY)
                         .isAfter(estate.clock().now());
     }

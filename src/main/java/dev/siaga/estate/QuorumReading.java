@@ -46,6 +46,11 @@ public record QuorumReading(
                 .filter(city -> !beacons.containsKey(city) || beacons.get(city).role() != Beacon.Role.STANDBY);
     }
 
+    /** The last epoch, if this city holds it. */
+    public Optional<EpochRecord> heldBy(City city) {
+        return holder.filter(h -> h.city().equals(city)).flatMap(h -> epoch.filter(e -> e.epoch() == h.epoch()));
+    }
+
     /** The last epoch, if this city won it; it may have lost it since. */
     public Optional<EpochRecord> lastOf(City city) {
         return epoch.filter(last -> last.city().equals(city));

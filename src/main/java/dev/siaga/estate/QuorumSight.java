@@ -36,6 +36,7 @@ public final class QuorumSight {
     private Optional<String> remembered = Optional.empty();
 
     private long readAt;
+    private boolean readable;
     private Optional<String> silence = Optional.of("not asked yet");
     /** How many more questions may fail before it is known that the quorum is silent. */
     private int firstQuestions = FIRST_QUESTIONS;
@@ -61,6 +62,11 @@ public final class QuorumSight {
 
     QuorumReading reading() {
         return reading;
+    }
+
+    /** The revision of the last answer, unless that is older than this or was unreadable. */
+    public synchronized Optional<Revision> readWithin(Duration time) {
+        return readingRevision.filter(_ -> readable && since(readAt).compareTo(time) < 0);
     }
 
     /** Whether this replica has had the estate for so short a time that it needn't know all of it. */
@@ -129,7 +135,8 @@ public final class QuorumSight {
         readingRevision = Optional.of(revision);
         readAt = clock.nanoTime();
         firstQuestions = 0;
-        if (said.unreadable().isPresent()) {
+        readable = said.unreadable().isEmpty();
+        if (!readable) {
             silent("the document " + said.unreadable().get() + " can't be read");
             return false;
         }

@@ -32,8 +32,7 @@ final class OverduePermits {
         Instant now = estate.clock().now();
         return estate.permit() instanceof Permit.Primary held
                 && !held.endedAt(now)
-                && held.until()
-                        .minus(timing.permit())
+                && held.renewedAt(timing)
                         .plus(after(timing.renewEvery(), timing.permit()))
                         .isBefore(now);
     }

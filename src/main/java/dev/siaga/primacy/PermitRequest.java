@@ -4,6 +4,7 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.Timing;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,8 +15,7 @@ final class PermitRequest {
 
     /** Late is what failed, or took more than half a round of renewals. */
     static <T> T timed(EstateRuntime estate, Supplier<T> request) {
-        long due = estate.clock().nanoTime()
-                + estate.estate().timing().renewEvery().dividedBy(2).toNanos();
+        long due = estate.clock().nanoTime() + allowed(estate).toNanos();
         boolean inTime = false;
         try {
             T answer = request.get();
@@ -29,16 +29,25 @@ final class PermitRequest {
     }
 
     /**
-     * Renews the session first. If the API server fails there, the round ends, and no request for a permit shows how
-     * slow it is. Its time isn't measured: that is the quorum's too.
+     * Renews the session first. The round waits for that, so the requests for a permit may show nothing of a slow API
+     * server.
      */
     static Optional<Sessions.Proof> session(Sessions sessions, Timing timing, List<EstateRuntime> estates) {
         try {
-            return sessions.renew(timing.lease(), timing.margin());
+            Optional<Sessions.Proof> proof = sessions.renew(timing.lease(), timing.margin());
+            Duration took = sessions.apiTook(timing.lease());
+            estates.stream()
+                    .filter(estate -> took.compareTo(allowed(estate)) >= 0)
+                    .forEach(PermitRequest::late);
+            return proof;
         } catch (KubernetesClientException failed) {
             estates.forEach(PermitRequest::late);
             throw failed;
         }
+    }
+
+    private static Duration allowed(EstateRuntime estate) {
+        return estate.estate().timing().renewEvery().dividedBy(2);
     }
 
     private static void late(EstateRuntime estate) {

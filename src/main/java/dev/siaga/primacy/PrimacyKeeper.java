@@ -1,25 +1,16 @@
 package dev.siaga.primacy;
 
-import dev.siaga.adapter.etcd.Compare;
 import dev.siaga.adapter.etcd.Etcd;
-import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
-import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.QuorumReading;
 import dev.siaga.fence.Permits;
-import dev.siaga.quorum.QuorumDocuments;
+import dev.siaga.primacy.HoldingProof.Outcome;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.QuorumWrites;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lineage;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.OtherDatabase;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Timing;
 import jakarta.inject.Singleton;
@@ -46,6 +37,7 @@ public class PrimacyKeeper {
     private final QuorumReader reader;
     private final RenewalMetrics metrics;
     private final Adoptions adoptions;
+    private final HoldingProof proof = new HoldingProof(this::send);
     /** The permits that this replica wrote last. */
     private final Map<EstateRuntime, Permits.Stored> written = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -112,27 +104,32 @@ public class PrimacyKeeper {
     }
 
     /**
-     * What was read may be old: then once more from a new look. Not for a permit that was just written: on a busy operator the look takes seconds, and the
-     * estate would miss the next round, which it needs. A new replica goes on all the same, to show that it can.
+     * A permit that was just written is worth no second try: on a busy operator that takes seconds, and the estate would
+     * miss the next round, which it needs. A new replica goes on all the same, to show that it can.
      */
     private boolean proveHolding(EstateRuntime estate, Permit stored, Sessions.Proof session, Timing timing) {
-        if (proveHoldingAsRead(estate, session, timing)) {
-            return true;
+        Outcome outcome = proof.attempt(estate, session, timing);
+        if (outcome == Outcome.PROVEN
+                || stored instanceof Permit.Primary held
+                        && justWritten(held, session, timing)
+                        && estate.permitSight().renewedWithin(timing.permit())) {
+            return outcome == Outcome.PROVEN;
         }
-        if (stored instanceof Permit.Primary held
-                && justWritten(held, session, timing)
-                && estate.permitSight().renewedWithin(timing.permit())) {
-            return false;
+        if (outcome == Outcome.UNANSWERED) {
+            outcome = proof.attempt(estate, session, timing);
         }
-        reader.catchUp(estate);
-        return proveHoldingAsRead(estate, session, timing);
+        if (outcome == Outcome.OVERTAKEN) {
+            outcome = proof.attempt(estate, session, timing);
+        }
+        if (outcome == Outcome.NEEDS_READING) {
+            reader.catchUp(estate);
+            outcome = proof.attempt(estate, session, timing);
+        }
+        return outcome == Outcome.PROVEN;
     }
 
     private static Optional<EpochRecord> held(EstateRuntime estate) {
-        QuorumReading reading = estate.reading();
-        return reading.holder()
-                .filter(h -> h.city().equals(estate.self()))
-                .flatMap(h -> reading.epoch().filter(e -> e.epoch() == h.epoch()));
+        return estate.reading().heldBy(estate.self());
     }
 
     private RenewalLane lane(EstateRuntime estate) {
@@ -140,39 +137,14 @@ public class PrimacyKeeper {
     }
 
     private void publish(EstateRuntime estate, Sessions.Proof session) {
-        applied(
+        send(
                 estate,
                 Txn.always(
                         QuorumWrites.beacon(estate, estate.report(estate.clock().now()), session)));
     }
 
-    /**
-     * The record must still be the one that was read, so that a planned move isn't overwritten. The holder's key moves to the session that
-     * was just proven alive when it hangs on another, as after a change of the lease's length.
-     */
-    private boolean proveHoldingAsRead(EstateRuntime estate, Sessions.Proof session, Timing timing) {
-        QuorumReading reading = estate.reading();
-        Optional<EpochRecord> record = held(estate);
-        if (record.isEmpty()) {
-            return false;
-        }
-        EstateKey key = estate.key();
-        String holder = QuorumDocuments.holder(estate.self(), record.get().epoch());
-        Operation.Put beacon =
-                QuorumWrites.beacon(estate, estate.report(estate.clock().now()), session);
-        Txn txn = Txn.when(
-                        new Compare.ValueIs(key.holderKey(), holder),
-                        new Compare.ModifiedAt(key.epochKey(), reading.epochRevision()))
-                .then(
-                        beacon,
-                        QuorumWrites.epoch(key, advanced(estate, record.get(), timing)),
-                        new Operation.Put(key.holderKey(), holder, session.lease()))
-                .otherwise(beacon);
-        return applied(estate, txn);
-    }
-
     /** Every city writes at each renewal: so each knows at once when the quorum takes no writes. */
-    private boolean applied(EstateRuntime estate, Txn txn) {
+    private QuorumAnswer<TxnResult> send(EstateRuntime estate, Txn txn) {
         QuorumAnswer<TxnResult> answer = lane(estate).quorum().write(txn, estate.patience());
         estate.sight().wrote(answer, estate.estate().timing());
         if (answer instanceof QuorumAnswer.Unavailable<?> silence
@@ -180,43 +152,13 @@ public class PrimacyKeeper {
                 && estate.permit() instanceof Permit.Primary) {
             adoptions.fallBehind(estate.clock().nanoTime());
         }
-        return answer instanceof QuorumAnswer.Answered<TxnResult>(TxnResult result, Revision _) && result.succeeded();
+        return answer;
     }
 
     /** Without a session nothing can be written either: whoever has none may be refused one. */
     void unproven(EstateRuntime estate, QuorumAnswer.Unavailable<?> why) {
         estate.sight().wrote(why, estate.estate().timing());
         adoptions.fallBehind(estate.clock().nanoTime());
-    }
-
-    /**
-     * The epoch's record follows the primary: its timeline, its position, and the position a recovery point ago. Whoever suspected the holder is told that it lives, unless
-     * its database doesn't.
-     */
-    private static EpochRecord advanced(EstateRuntime estate, EpochRecord last, Timing timing) {
-        Optional<Member.Running> primary = estate.evidence()
-                .running(Member.Role.PRIMARY)
-                .filter(p -> OtherDatabase.counts(last, p.systemIdentifier(), p.position()));
-        EpochRecord record =
-                primary.map(p -> OtherDatabase.afterUpgrade(last, p)).orElse(last);
-        Lsn position = primary.map(Member.Running::position).orElse(record.position());
-        EpochRecord renewed = record.renewed(
-                primary.map(Member.Running::timeline).filter(t -> t > 0).orElse(record.timeline()),
-                position,
-                primary.isPresent() ? estate.positions().floor(position, timing.recoveryPoint()) : record.floor(),
-                timing.fenceGrace(estate.evidence()),
-                timing.lease(),
-                lineage(estate, record, primary));
-        return primary.isPresent() ? renewed.received(record.receipts().heard()) : renewed;
-    }
-
-    /** The timeline of the primary began in the epoch of this record, unless an earlier one has it: this transaction proves who holds it. */
-    private static Lineage lineage(EstateRuntime estate, EpochRecord record, Optional<Member.Running> primary) {
-        return estate.timeline()
-                .began()
-                .filter(b -> primary.filter(p -> p.timeline() == b.timeline()).isPresent())
-                .map(record::lineageWith)
-                .orElse(record.lineage());
     }
 
     /** Whether that planned move goes on: the record that was just written anew says so. */

@@ -31,8 +31,7 @@ public final class QuorumParser {
     private final String prefix;
     private final Memory<Quorum.Holder> holders =
             new Memory<>(text -> parsed(text, HolderDocument.class, HolderDocument::parse));
-    private final Memory<EpochRecord> epochs =
-            new Memory<>(text -> parsed(text, EpochDocument.class, EpochDocument::parse));
+    private final Memory<EpochRecord> epochs = new Memory<>(QuorumParser::epoch);
     private final Memory<Told> cities = new Memory<>(QuorumParser::told);
     private final Memory<Move> moves = new Memory<>(QuorumDocuments::move);
     private List<KeyValue> lastPairs = List.of();
@@ -137,6 +136,13 @@ public final class QuorumParser {
             at++;
         }
         return name.substring(at).equals(number);
+    }
+
+    /** Empty for a record that is unreadable, or too long. */
+    public static Optional<EpochRecord> epoch(String text) {
+        return text.length() > EstateParts.LONGEST_DOCUMENT
+                ? Optional.empty()
+                : parsed(text, EpochDocument.class, EpochDocument::parse);
     }
 
     private static Optional<Told> told(String text) {

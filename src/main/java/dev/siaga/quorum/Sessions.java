@@ -37,6 +37,7 @@ public class Sessions {
     private final KubernetesClient client;
     private final OperatorClock clock;
     private final String namespace;
+    private final Map<Duration, Duration> apiTimes = new ConcurrentHashMap<>();
     private final Map<Duration, Proof> proofs = new ConcurrentHashMap<>();
     private final Map<Duration, QuorumAnswer.Unavailable<?>> refusals = new ConcurrentHashMap<>();
 
@@ -57,6 +58,11 @@ public class Sessions {
                 .filter(proof -> clock.nanoTime() - proof.sentNanos() < length.toNanos());
     }
 
+    /** How long the last renewal waited for the API server's answer. */
+    public Duration apiTook(Duration length) {
+        return apiTimes.getOrDefault(length, Duration.ZERO);
+    }
+
     /** Why the last renewal proved nothing, where the quorum was asked. */
     public Optional<QuorumAnswer.Unavailable<?>> refusal(Duration length) {
         return Optional.ofNullable(refusals.get(length));
@@ -68,7 +74,9 @@ public class Sessions {
      */
     public Optional<Proof> renew(Duration length, Duration margin) {
         refusals.remove(length);
+        long asked = clock.nanoTime();
         ConfigMap record = stored(recordName(length));
+        apiTimes.put(length, Duration.ofNanos(clock.nanoTime() - asked));
         Optional<Long> lease = Optional.ofNullable(record).map(Sessions::leaseOf);
         if (lease.isEmpty()) {
             return open(length, record);

@@ -61,10 +61,7 @@ public final class AtRest {
     private static boolean renewed(Snapshot s, Permit.Primary held) {
         Timing timing = s.estate().timing();
         return !held.closed()
-                && held.until()
-                        .minus(timing.permit())
-                        .plus(timing.lease().dividedBy(2))
-                        .isAfter(s.now());
+                && held.renewedAt(timing).plus(timing.lease().dividedBy(2)).isAfter(s.now());
     }
 
     /** One leads, and all others run as its replicas. */

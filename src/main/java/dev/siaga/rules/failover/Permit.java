@@ -49,6 +49,11 @@ public sealed interface Permit {
             return new Primary(epoch, until, closed, member, move);
         }
 
+        /** When the session's renewal was sent from which it is counted. */
+        public Instant renewedAt(Timing timing) {
+            return until.minus(timing.permit());
+        }
+
         public boolean endedAt(Instant now) {
             return !now.isBefore(until);
         }

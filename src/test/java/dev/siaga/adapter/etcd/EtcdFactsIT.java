@@ -95,6 +95,21 @@ class EtcdFactsIT {
     }
 
     @Test
+    void a_step_writes_at_the_revision_of_the_whole_answer_and_one_that_is_refused_can_tell_what_is_there() {
+        var first = Txn.when(Compare.absent("/told/epoch"))
+                .then(new Operation.Put("/told/epoch", "first", 0))
+                .otherwise(new Operation.Put("/told/beacon", "refused", 0), new Operation.Get("/told/epoch"));
+        var both = Txn.always(new Operation.Step(first), new Operation.Step(puts(1)));
+        long at = Decoding.revision(quorum.txn(both).fields()).number();
+
+        var again = Decoding.txn(quorum.txn(both).fields()).results().getFirst();
+
+        var there = new OperationResult.Found(List.of(new KeyValue("/told/epoch", "first", at, at, 1, 0)));
+        assertEquals(
+                new OperationResult.Taken(new TxnResult(false, List.of(new OperationResult.Stored(), there))), again);
+    }
+
+    @Test
     void of_the_keys_that_changed_it_also_says_how_many_there_are_in_all() {
         quorum.txn(Txn.always(new Operation.Put("/count/1", "1", 0), new Operation.Put("/count/2", "1", 0)));
         Said last = quorum.txn(Txn.always(new Operation.Put("/count/2", "2", 0)));

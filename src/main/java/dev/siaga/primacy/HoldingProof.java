@@ -1,0 +1,157 @@
+package dev.siaga.primacy;
+
+import dev.siaga.adapter.etcd.Compare;
+import dev.siaga.adapter.etcd.Operation;
+import dev.siaga.adapter.etcd.OperationResult;
+import dev.siaga.adapter.etcd.QuorumAnswer;
+import dev.siaga.adapter.etcd.Revision;
+import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.adapter.etcd.TxnResult;
+import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.QuorumReading;
+import dev.siaga.quorum.QuorumDocuments;
+import dev.siaga.quorum.QuorumParser;
+import dev.siaga.quorum.QuorumWrites;
+import dev.siaga.quorum.Sessions;
+import dev.siaga.rules.failover.EpochRecord;
+import dev.siaga.rules.failover.Lineage;
+import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.OtherDatabase;
+import dev.siaga.rules.failover.Timing;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Proves that this city still holds primacy, by renewing the epoch's record over the one that is known here. Each answer
+ * tells what the record is then. So a renewal needn't wait for the read of all estates, which takes seconds just when
+ * permits are late.
+ */
+final class HoldingProof {
+    enum Outcome {
+        PROVEN,
+        /** The record was written in between, mostly by the other replica, and it is known how. */
+        OVERTAKEN,
+        /** The write may have taken effect. The next one finds that out. */
+        UNANSWERED,
+        NEEDS_READING
+    }
+
+    private record Written(EpochRecord record, long revision) {}
+
+    private record Told(EpochRecord record, Revision writtenAt) {}
+
+    private final BiFunction<EstateRuntime, Txn, QuorumAnswer<TxnResult>> quorum;
+    private final Map<EstateRuntime, Told> told = Collections.synchronizedMap(new WeakHashMap<>());
+
+    HoldingProof(BiFunction<EstateRuntime, Txn, QuorumAnswer<TxnResult>> quorum) {
+        this.quorum = quorum;
+    }
+
+    Outcome attempt(EstateRuntime estate, Sessions.Proof session, Timing timing) {
+        Optional<Written> last = last(estate, timing);
+        if (last.isEmpty()) {
+            return Outcome.NEEDS_READING;
+        }
+        long over = last.get().revision();
+        EpochRecord next = advanced(estate, last.get().record(), timing);
+        boolean reads = lastRead(estate, timing).isPresent();
+        if (!(quorum.apply(estate, renewal(estate, session, over, next, reads))
+                instanceof QuorumAnswer.Answered<TxnResult>(TxnResult result, Revision at))) {
+            return reads ? Outcome.UNANSWERED : Outcome.NEEDS_READING;
+        }
+        if (result.succeeded()) {
+            told.put(estate, new Told(next, at));
+            return Outcome.PROVEN;
+        }
+        found(result, at).ifPresentOrElse(now -> told.put(estate, now), () -> told.remove(estate));
+        return last(estate, timing).filter(now -> now.revision() > over).isPresent()
+                ? Outcome.OVERTAKEN
+                : Outcome.NEEDS_READING;
+    }
+
+    /** The permit is made from what was read. So a later record counts only if it was renewed and nothing else. */
+    private Optional<Written> last(EstateRuntime estate, Timing timing) {
+        Optional<Told> later = lastRead(estate, timing)
+                .flatMap(read -> Optional.ofNullable(told.get(estate))
+                        .filter(t -> t.writtenAt().continues(read)));
+        QuorumReading reading = estate.reading();
+        return reading.heldBy(estate.self())
+                .map(read -> later.filter(t -> onlyRenewed(read, t.record()))
+                        .map(t -> new Written(t.record(), t.writtenAt().number()))
+                        .orElseGet(() -> new Written(read, reading.epochRevision())));
+    }
+
+    /** Who can't read decides nothing, not even to give up a dead database. So it must not keep primacy for long. */
+    private static Optional<Revision> lastRead(EstateRuntime estate, Timing timing) {
+        return estate.sight().readWithin(timing.permit());
+    }
+
+    private static boolean onlyRenewed(EpochRecord read, EpochRecord now) {
+        return read.renewed(now.timeline(), now.position(), now.floor(), now.fenceGrace(), now.lease(), now.lineage())
+                .equals(now);
+    }
+
+    /**
+     * The record must still be the known one, so that a planned move isn't overwritten. The holder's key moves to the
+     * session that was just proven alive, as after a change of the lease's length.
+     *
+     * @param asks for the record if it is another. Not for one that may be too long: other estates share the answer
+     */
+    private static Txn renewal(
+            EstateRuntime estate, Sessions.Proof session, long over, EpochRecord next, boolean asks) {
+        EstateKey key = estate.key();
+        String holder = QuorumDocuments.holder(estate.self(), next.epoch());
+        Operation.Put beacon =
+                QuorumWrites.beacon(estate, estate.report(estate.clock().now()), session);
+        Txn txn = Txn.when(new Compare.ValueIs(key.holderKey(), holder), new Compare.ModifiedAt(key.epochKey(), over))
+                .then(
+                        beacon,
+                        QuorumWrites.epoch(key, next),
+                        new Operation.Put(key.holderKey(), holder, session.lease()));
+        return asks ? txn.otherwise(beacon, new Operation.Get(key.epochKey())) : txn.otherwise(beacon);
+    }
+
+    private static Optional<Told> found(TxnResult refusal, Revision at) {
+        return refusal.results().stream()
+                .flatMap(part -> part instanceof OperationResult.Found(var pairs) ? pairs.stream() : Stream.empty())
+                .findFirst()
+                .flatMap(pair -> QuorumParser.epoch(pair.value())
+                        .map(record -> new Told(record, new Revision(at.cluster(), pair.modRevision()))));
+    }
+
+    /**
+     * The epoch's record follows the primary: its timeline, its position, and the position a recovery point ago. Whoever suspected the holder is told that it lives, unless
+     * its database doesn't.
+     */
+    private static EpochRecord advanced(EstateRuntime estate, EpochRecord last, Timing timing) {
+        Optional<Member.Running> primary = estate.evidence()
+                .running(Member.Role.PRIMARY)
+                .filter(p -> OtherDatabase.counts(last, p.systemIdentifier(), p.position()));
+        EpochRecord record =
+                primary.map(p -> OtherDatabase.afterUpgrade(last, p)).orElse(last);
+        Lsn position = primary.map(Member.Running::position).orElse(record.position());
+        EpochRecord renewed = record.renewed(
+                primary.map(Member.Running::timeline).filter(t -> t > 0).orElse(record.timeline()),
+                position,
+                primary.isPresent() ? estate.positions().floor(position, timing.recoveryPoint()) : record.floor(),
+                timing.fenceGrace(estate.evidence()),
+                timing.lease(),
+                lineage(estate, record, primary));
+        return primary.isPresent() ? renewed.received(record.receipts().heard()) : renewed;
+    }
+
+    /** The timeline of the primary began in the epoch of this record, unless an earlier one has it: this transaction proves who holds it. */
+    private static Lineage lineage(EstateRuntime estate, EpochRecord record, Optional<Member.Running> primary) {
+        return estate.timeline()
+                .began()
+                .filter(b -> primary.filter(p -> p.timeline() == b.timeline()).isPresent())
+                .map(record::lineageWith)
+                .orElse(record.lineage());
+    }
+}
