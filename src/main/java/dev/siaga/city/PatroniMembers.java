@@ -106,8 +106,8 @@ public class PatroniMembers implements EstateFollower {
         return Optional.ofNullable(pod.getStatus().getPodIP())
                 .filter(ip -> !ip.isBlank())
                 .map(ip -> new PatroniMember(
-                                URI.create("%s://%s:%d"
-                                        .formatted(city.scheme(), ip.contains(":") ? "[" + ip + "]" : ip, city.port())),
+                                URI.create(city.scheme() + "://" + (ip.contains(":") ? "[" + ip + "]" : ip) + ":"
+                                        + city.port()),
                                 access(city))
                         .named(dnsName(pod)));
     }

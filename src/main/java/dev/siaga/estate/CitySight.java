@@ -183,7 +183,11 @@ public final class CitySight {
 
     /** While it waits until others are taken up it has nothing to renew, and only tells others what a look has shown. */
     public boolean renewalDue(Duration lease) {
-        return !inLine || lookedWithin(lease) && since(renewedAt).compareTo(lease.dividedBy(2)) >= 0;
+        return !inLine || lookedWithin(lease) && !renewedWithin(lease.dividedBy(2));
+    }
+
+    public boolean renewedWithin(Duration time) {
+        return since(renewedAt).compareTo(time) < 0;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.siaga.operator;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -16,13 +17,17 @@ public final class Brake {
     /** Who waits asks again after this time. */
     static final Duration AGAIN = Duration.ofMillis(50);
 
-    /** Permits may be late for a reason that no waiting mends. So of every four seconds, one is free. */
+    /** Permits may be late for a reason that no waiting mends. So a moment of each cycle is free. */
     private static final Duration CYCLE = Duration.ofSeconds(4);
 
-    private static final Duration FREE = Duration.ofSeconds(1);
+    private static final Duration FREE = Duration.ofMillis(250);
+
+    /** Several rounds: all that has waited would make the next one late again. */
+    private static final Duration EASED = Duration.ofSeconds(15);
 
     private final LongSupplier nanos;
     private volatile boolean pressed;
+    private volatile OptionalLong touchedAt = OptionalLong.empty();
 
     Brake(LongSupplier nanos) {
         this.nanos = nanos;
@@ -30,6 +35,20 @@ public final class Brake {
 
     public void press(boolean needed) {
         pressed = needed;
+        if (needed) {
+            touch();
+        }
+    }
+
+    /** Nothing is stopped, but for a while slow work keeps its place at a {@link Turnstile}. */
+    public void touch() {
+        touchedAt = OptionalLong.of(nanos.getAsLong());
+    }
+
+    /** Whether it was pressed or touched lately: the operator has no time to spare. */
+    public boolean drags() {
+        OptionalLong at = touchedAt;
+        return at.isPresent() && nanos.getAsLong() - at.getAsLong() < EASED.toNanos();
     }
 
     boolean holds() {

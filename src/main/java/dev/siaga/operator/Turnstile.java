@@ -52,7 +52,12 @@ public final class Turnstile {
 
     /** For work that a failover may be waiting for. */
     public static Turnstile brisk() {
-        return new Turnstile(Turnstile::briskPlaces, () -> MOMENT, false, Brake.FOR_PERMITS::holds);
+        return brisk(Brake.FOR_PERMITS);
+    }
+
+    /** On an operator that is too busy, all work is slow. If each gave up its place for that, all would run at once. */
+    static Turnstile brisk(Brake brake) {
+        return new Turnstile(Turnstile::briskPlaces, () -> brake.drags() ? LONG : MOMENT, false, brake::holds);
     }
 
     /** For work that renewals need too. However many hang, on average one passes in this time. */
@@ -69,7 +74,7 @@ public final class Turnstile {
         return new Turnstile(Turnstile::briskPlaces, () -> LONG, false, NEVER);
     }
 
-    private static int briskPlaces() {
+    static int briskPlaces() {
         return Math.clamp(2L * Processors.count(), 4, 32);
     }
 

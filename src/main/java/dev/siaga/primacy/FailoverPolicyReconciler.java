@@ -9,6 +9,7 @@ import dev.siaga.estate.FirstLook;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.Errands;
+import dev.siaga.operator.FirstTurns;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
@@ -25,6 +26,7 @@ import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.traffic.NamesStatus;
 import dev.siaga.traffic.PublicNames;
 import dev.siaga.traffic.TrafficSlices;
+import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -32,6 +34,8 @@ import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
+import io.quarkiverse.operatorsdk.runtime.api.ConfigurableReconciler;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +48,7 @@ import java.util.stream.Stream;
 @Singleton
 @ControllerConfiguration(name = "failoverpolicy", finalizerName = "siaga.dev/primacy")
 public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicyStatus, FailoverPolicy>
-        implements Cleaner<FailoverPolicy> {
+        implements Cleaner<FailoverPolicy>, ConfigurableReconciler<FailoverPolicy> {
     /** How many steps of a move are taken at once, each from a new look at the quorum. */
     private static final int STEPS = 4;
 
@@ -88,6 +92,15 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         this.reports = reports;
         this.members = members;
         this.news = news;
+    }
+
+    /**
+     * What the framework does for the finalizer it tries again for ever, about every quarter of a minute. Quarkus would
+     * ignore the limiter in the annotation.
+     */
+    @Override
+    public void updateConfigurationFrom(ControllerConfigurationOverrider<FailoverPolicy> configuration) {
+        configuration.withRetry(new GenericRetry().withoutMaxAttempts()).withRateLimiter(new FirstTurns());
     }
 
     @Override

@@ -122,9 +122,12 @@ public class PrimacyLoops {
 
     private void look() {
         Brake.FOR_PERMITS.press(OverduePermits.many(estates.all()));
+        if (rounds.lag(estates.all())) {
+            Brake.FOR_PERMITS.touch();
+        }
         refusals.forgetOld();
-        LookPace pace = LookPace.of(estates.all(), lookEvery);
-        share = LookPace.share(estates.all());
+        LookPace pace = LookPace.of(estates.all(), lookEvery, Brake.FOR_PERMITS.drags());
+        share = LookPace.share(estates.all(), pace.sparing());
         whereDue(estate -> estate.looks().lookDue(pace.of(estate)) && !rests(estate), looking, this::look);
         whereDue(trial::due, trying, estate -> guarded(estate, "asking whether Patroni takes changes", trial::attempt));
         whereDue(guard::dueWithAll, guarding, estate -> guarded(estate, "looking at the fence", guard::check));

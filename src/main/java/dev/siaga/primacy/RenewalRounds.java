@@ -1,8 +1,10 @@
 package dev.siaga.primacy;
 
+import dev.siaga.estate.CitySight;
 import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.FirstLook;
 import dev.siaga.operator.Chores;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Refusals;
@@ -27,6 +29,8 @@ import java.util.stream.Collectors;
 
 /** When what is renewed: first the session that all estates with leases of one length share, then each of them. */
 final class RenewalRounds {
+    private static final Duration LATE = Duration.ofSeconds(1);
+
     private final Sessions sessions;
     private final PrimacyKeeper keeper;
     private final Refusals refusals;
@@ -58,8 +62,8 @@ final class RenewalRounds {
             if (now - renewedAt.getOrDefault(lease, now - every.toNanos()) >= every.toNanos()) {
                 renewedAt.put(lease, now);
                 // The session is renewed also when no estate is due: the next permit is counted from it.
-                Predicate<EstateRuntime> due =
-                        estate -> permitted(estate) || estate.looks().renewalDue(lease);
+                boolean behind = OverduePermits.many(estates);
+                Predicate<EstateRuntime> due = estate -> permitted(estate) || tells(estate, crowd, behind);
                 renew(
                         crowd,
                         lease,
@@ -73,6 +77,36 @@ final class RenewalRounds {
                 renew(crowd, lease, arrived, _ -> true, () -> session(timing, arrived));
             }
         });
+    }
+
+    /**
+     * Whether many estates wait for a session that is late, or not yet there. It needs only two short requests. So this
+     * shows an operator that is too busy before any permit does, and also where there are none yet.
+     */
+    boolean lag(Collection<EstateRuntime> estates) {
+        return new Crowd(estates.size()).many() && estates.stream().anyMatch(this::lags);
+    }
+
+    private boolean lags(EstateRuntime estate) {
+        Timing timing = estate.estate().timing();
+        long inTime = timing.renewEvery().plus(LATE).toNanos();
+        return sessions.current(timing.lease())
+                .filter(proof -> estate.clock().nanoTime() - proof.sentNanos() < inTime)
+                .isEmpty();
+    }
+
+    /**
+     * Whether one without a permit tells of itself in this round. That costs nearly as much as a permit. Before the
+     * first look there is nothing to tell.
+     *
+     * @param behind whether many permits are overdue
+     */
+    static boolean tells(EstateRuntime estate, Crowd crowd, boolean behind) {
+        Duration lease = estate.estate().timing().lease();
+        CitySight looks = estate.looks();
+        return looks.renewalDue(lease)
+                && !(behind && looks.renewedWithin(lease.dividedBy(2)))
+                && !(crowd.many() && !looks.lookedOnce() && FirstLook.isAwaited(estate));
     }
 
     private static boolean permitted(EstateRuntime estate) {

@@ -2,18 +2,22 @@ package dev.siaga.app;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateRegistry;
+import dev.siaga.operator.FirstTurns;
 import dev.siaga.traffic.TrafficSlices;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
@@ -43,6 +47,9 @@ class OperatorIT {
     @Inject
     TrafficSlices traffic;
 
+    @Inject
+    Operator operator;
+
     private final KubernetesClient admin = OperatorCity.running().admin();
     private SampleEstate sample;
     private QuorumKeys quorum;
@@ -59,6 +66,18 @@ class OperatorIT {
         await().ignoreException(NullPointerException.class)
                 .atMost(SOON)
                 .until(() -> sample.policies().list().getItems().isEmpty());
+    }
+
+    @Test
+    void policies_have_their_first_turns_one_after_another_and_keep_their_other_settings() {
+        var policies =
+                operator.getRegisteredController("failoverpolicy").orElseThrow().getConfiguration();
+
+        assertInstanceOf(FirstTurns.class, policies.getRateLimiter());
+        assertEquals("siaga.dev/primacy", policies.getFinalizerName());
+        assertEquals("failoverpolicy", policies.fieldManager());
+        assertEquals(
+                -1, assertInstanceOf(GenericRetry.class, policies.getRetry()).getMaxAttempts());
     }
 
     @Test

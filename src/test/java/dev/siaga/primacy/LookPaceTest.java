@@ -25,7 +25,7 @@ class LookPaceTest {
     void a_few_estates_are_looked_at_as_often_as_is_set() {
         var all = unguarded(20);
 
-        assertEquals(EVERY, LookPace.of(all, EVERY).of(all.getFirst()).usually());
+        assertEquals(EVERY, LookPace.of(all, EVERY, false).of(all.getFirst()).usually());
     }
 
     @Test
@@ -35,7 +35,7 @@ class LookPaceTest {
         failing.permitSeen(new Permit.Standby(1));
         failing.looks().hurry();
 
-        var pace = LookPace.of(all, EVERY);
+        var pace = LookPace.of(all, EVERY, false);
 
         assertEquals(EVERY, pace.of(failing).usually());
         assertEquals(Duration.ZERO, pace.of(failing).pressing());
@@ -43,7 +43,20 @@ class LookPaceTest {
     }
 
     @Test
+    void while_renewals_are_late_each_has_two_looks_within_its_permit_and_a_failover_all_that_it_needs() {
+        var all = unguarded(300);
+        all.forEach(estate -> estate.permitSeen(new Permit.Standby(1)));
+        all.getFirst().looks().hurry();
+
+        var pace = LookPace.of(all, EVERY, true);
+
+        assertEquals(Duration.ofSeconds(3), pace.of(all.getLast()).usually());
+        assertEquals(Duration.ZERO, pace.of(all.getFirst()).pressing());
+        assertEquals(Duration.ofMillis(10), LookPace.share(all, true));
+    }
+
+    @Test
     void if_all_looks_hang_each_estate_still_has_three_within_its_permit() {
-        assertEquals(Duration.ofMillis(20), LookPace.share(unguarded(100)));
+        assertEquals(Duration.ofMillis(20), LookPace.share(unguarded(100), false));
     }
 }

@@ -2,7 +2,10 @@ package dev.siaga.primacy;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
@@ -22,6 +25,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
 class RenewalRoundsTest {
+    private static final Crowd MANY = new Crowd(31);
+
     private final TurnedClock clock = new TurnedClock();
     private final List<Long> keptAliveAt = new ArrayList<>();
     private final Sessions sessions = new Sessions(null, null, clock, "siaga-system") {
@@ -32,7 +37,13 @@ class RenewalRoundsTest {
             clock.passes(answeredAfter);
             answeredAfter = Duration.ZERO;
             meanwhile.run();
-            return Optional.of(proof);
+            last = Optional.of(proof);
+            return last;
+        }
+
+        @Override
+        public Optional<Proof> current(Duration length) {
+            return last;
         }
     };
     private final Queue<Long> countedFrom = new ConcurrentLinkedQueue<>();
@@ -43,6 +54,7 @@ class RenewalRoundsTest {
         }
     };
     private final RenewalRounds rounds = new RenewalRounds(sessions, keeper, new Refusals(new SimpleMeterRegistry()));
+    private Optional<Sessions.Proof> last = Optional.empty();
     private Duration answeredAfter = Duration.ZERO;
     private Runnable meanwhile = () -> {};
 
@@ -106,9 +118,44 @@ class RenewalRoundsTest {
         assertEquals(List.of(2L), List.copyOf(countedFrom));
     }
 
+    @Test
+    void many_lag_before_their_first_session_and_when_it_is_a_second_late() {
+        List<EstateRuntime> many = Collections.nCopies(31, known());
+        assertTrue(rounds.lag(many));
+        assertFalse(rounds.lag(many.subList(0, 30)));
+
+        rounds.turn(many);
+        clock.passes(Duration.ofMillis(2999));
+        assertFalse(rounds.lag(many));
+        clock.passes(Duration.ofMillis(1));
+        assertTrue(rounds.lag(many));
+    }
+
+    @Test
+    void while_permits_are_overdue_a_standby_estate_tells_of_itself_twice_in_a_lease() {
+        EstateRuntime standby = known();
+        standby.looks().renewing();
+
+        clock.passes(Duration.ofSeconds(2));
+        assertTrue(RenewalRounds.tells(standby, MANY, false));
+        assertFalse(RenewalRounds.tells(standby, MANY, true));
+        clock.passes(Duration.ofSeconds(2));
+        assertTrue(RenewalRounds.tells(standby, MANY, true));
+    }
+
+    @Test
+    void among_many_a_new_estate_waits_for_its_first_look_but_not_for_ever() {
+        EstateRuntime unseen = GivenEstate.at(clock);
+
+        assertFalse(RenewalRounds.tells(unseen, MANY, false));
+        clock.passes(Duration.ofSeconds(15));
+        assertTrue(RenewalRounds.tells(unseen, MANY, false));
+    }
+
     private EstateRuntime known() {
         EstateRuntime estate = GivenEstate.at(clock);
         estate.permitSeen(new Permit.Standby(1));
+        estate.observed(GivenEstate.look(clock.now(), true));
         return estate;
     }
 }

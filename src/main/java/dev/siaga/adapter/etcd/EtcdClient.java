@@ -22,6 +22,9 @@ import java.util.function.Function;
 /** Client of the quorum's gateways: asks one member after the other. */
 @Singleton
 public class EtcdClient implements Etcd {
+    /** Operations of a transaction. More are the renewals of many estates. */
+    private static final int SHORT = 30;
+
     private static final String LEASE_NOT_FOUND = "requested lease not found";
 
     private final EtcdCalls calls;
@@ -106,7 +109,10 @@ public class EtcdClient implements Etcd {
 
     @Override
     public QuorumAnswer<TxnResult> txn(Txn txn, Duration within) {
-        return calls.ask(new Call<>("kv", "txn", Encoding.txn(txn), done(Decoding::txn), false), within);
+        // Who gives up a long one too soon must send it twice more: to learn what became of it, and to go on from
+        // there.
+        EtcdCalls by = txn.then().size() > SHORT ? calls.givingEach(within.dividedBy(2)) : calls;
+        return by.ask(new Call<>("kv", "txn", Encoding.txn(txn), done(Decoding::txn), false), within);
     }
 
     @Override

@@ -17,6 +17,7 @@ import jakarta.inject.Inject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -150,16 +151,33 @@ class MisbehavingMemberTest {
         }
     }
 
-    @Test
-    void aLongAnswerThatHasBegunIsWaitedForBeyondAnAttempt() {
+    private RawPeer slowToFinish() {
         String body = "{\"header\":{\"revision\":\"9\"}}";
         String head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n"
                 .formatted(body.length());
-        try (var slow = RawPeer.that((_, _, out) -> {
+        return RawPeer.that((_, _, out) -> {
             out.write(head.getBytes(StandardCharsets.US_ASCII));
             Thread.sleep(settings.attempt().plusMillis(500));
             out.write(body.getBytes(StandardCharsets.US_ASCII));
-        })) {
+        });
+    }
+
+    @Test
+    void theRenewalsOfManyEstatesAreWaitedForBeyondAnAttempt() {
+        var renewal = new Operation.Step(Txn.always());
+        try (var slow = slowToFinish()) {
+            assertInstanceOf(
+                    Answered.class,
+                    client(slow.address())
+                            .txn(
+                                    Txn.always(Collections.nCopies(31, renewal).toArray(Operation[]::new)),
+                                    Duration.ofMinutes(1)));
+        }
+    }
+
+    @Test
+    void aLongAnswerThatHasBegunIsWaitedForBeyondAnAttempt() {
+        try (var slow = slowToFinish()) {
             assertEquals(
                     new Answered<>(List.of(), new Revision("", 9)),
                     client(slow.address()).longRange("/siaga/", Duration.ofMinutes(1)));
