@@ -183,10 +183,10 @@ public final class CitySight {
 
     /** While it waits until others are taken up it has nothing to renew, and only tells others what a look has shown. */
     public boolean renewalDue(Duration lease) {
-        return !inLine || lookedWithin(lease) && !renewedWithin(lease.dividedBy(2));
+        return !inLine || lookedWithin(lease) && !renewalBegunWithin(lease.dividedBy(2));
     }
 
-    public boolean renewedWithin(Duration time) {
+    public boolean renewalBegunWithin(Duration time) {
         return since(renewedAt).compareTo(time) < 0;
     }
 

@@ -41,8 +41,10 @@ import java.util.Optional;
 
 /** Observe, decide, act, report; woken by every edit and by whatever falls due next. */
 @Singleton
-@ControllerConfiguration(name = "incident")
+@ControllerConfiguration(name = IncidentReconciler.NAME)
 public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Incident> {
+    public static final String NAME = "incident";
+
     private static final Duration SOON = Duration.ofMillis(250);
     /** A human's edit that lands while the status is written comes with the answer, and then without an event of its own. */
     private static final Duration AFTER_WRITING = Duration.ofSeconds(1);

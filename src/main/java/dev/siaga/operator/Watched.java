@@ -24,7 +24,7 @@ public final class Watched<T extends HasMetadata> {
     /** What is listed no sooner holds up nobody for longer. */
     private static final Duration SOON = Duration.ofSeconds(2);
     /** An operator that has just started opens hundreds: all at once, none would be answered in time. */
-    private static final Turnstile OPENING = new Turnstile(8, SOON);
+    private static final Turnstile OPENING = Turnstile.patient();
 
     private final SharedIndexInformer<T> informer;
     private boolean stopped;

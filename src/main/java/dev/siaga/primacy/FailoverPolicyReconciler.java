@@ -9,7 +9,6 @@ import dev.siaga.estate.FirstLook;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.Errands;
-import dev.siaga.operator.FirstTurns;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
@@ -46,9 +45,11 @@ import java.util.stream.Stream;
 
 /** Observe, decide, act, report: every half second while something is under way, and when there is news, in the replica that leads. */
 @Singleton
-@ControllerConfiguration(name = "failoverpolicy", finalizerName = "siaga.dev/primacy")
+@ControllerConfiguration(name = FailoverPolicyReconciler.NAME, finalizerName = "siaga.dev/primacy")
 public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicyStatus, FailoverPolicy>
         implements Cleaner<FailoverPolicy>, ConfigurableReconciler<FailoverPolicy> {
+    public static final String NAME = "failoverpolicy";
+
     /** How many steps of a move are taken at once, each from a new look at the quorum. */
     private static final int STEPS = 4;
 
@@ -62,7 +63,6 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private final PublicNames names;
     private final DecisionReports reports;
     private final Errands<EstateKey> leading = new Errands<>(Turnstile.brisk());
-    private final Turnstile turns = Turnstile.brisk();
     private final QuorumMembers members;
     private final EstateNews news;
 
@@ -95,12 +95,11 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     }
 
     /**
-     * What the framework does for the finalizer it tries again for ever, about every quarter of a minute. Quarkus would
-     * ignore the limiter in the annotation.
+     * What the framework does for the finalizer it tries again for ever, about every quarter of a minute.
      */
     @Override
     public void updateConfigurationFrom(ControllerConfigurationOverrider<FailoverPolicy> configuration) {
-        configuration.withRetry(new GenericRetry().withoutMaxAttempts()).withRateLimiter(new FirstTurns());
+        configuration.withRetry(new GenericRetry().withoutMaxAttempts());
     }
 
     @Override
@@ -108,13 +107,8 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         return List.of(news.events(this::leadOutOfTurn));
     }
 
-    /** A few at a time: all the framework's threads together would leave renewals no processor time. */
     @Override
     protected UpdateControl<FailoverPolicy> follow(FailoverPolicy policy, Context<FailoverPolicy> context) {
-        return estates.crowd().many() ? turns.get(() -> turn(policy, context)) : turn(policy, context);
-    }
-
-    private UpdateControl<FailoverPolicy> turn(FailoverPolicy policy, Context<FailoverPolicy> context) {
         EstateKey key = EstateKey.of(policy);
         Optional<EstateRuntime> estate = estates.find(key);
         Optional<String> unusable = estates.unusable(key);

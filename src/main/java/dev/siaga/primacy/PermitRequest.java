@@ -34,12 +34,12 @@ final class PermitRequest {
      */
     static Optional<Sessions.Proof> session(Sessions sessions, Timing timing, List<EstateRuntime> estates) {
         try {
-            Optional<Sessions.Proof> proof = sessions.renew(timing.lease(), timing.margin());
-            Duration took = sessions.apiTook(timing.lease());
-            estates.stream()
-                    .filter(estate -> took.compareTo(allowed(estate)) >= 0)
-                    .forEach(PermitRequest::late);
-            return proof;
+            return sessions.renew(
+                    timing.lease(),
+                    timing.margin(),
+                    took -> estates.stream()
+                            .filter(estate -> took.compareTo(allowed(estate)) >= 0)
+                            .forEach(PermitRequest::late));
         } catch (KubernetesClientException failed) {
             estates.forEach(PermitRequest::late);
             throw failed;

@@ -109,11 +109,13 @@ public class PrimacyKeeper {
      */
     private boolean proveHolding(EstateRuntime estate, Permit stored, Sessions.Proof session, Timing timing) {
         Outcome outcome = proof.attempt(estate, session, timing);
-        if (outcome == Outcome.PROVEN
-                || stored instanceof Permit.Primary held
-                        && justWritten(held, session, timing)
-                        && estate.permitSight().renewedWithin(timing.permit())) {
-            return outcome == Outcome.PROVEN;
+        if (outcome == Outcome.PROVEN) {
+            return true;
+        }
+        if (stored instanceof Permit.Primary held
+                && justWritten(held, session, timing)
+                && estate.permitSight().renewedWithin(timing.permit())) {
+            return false;
         }
         if (outcome == Outcome.UNANSWERED) {
             outcome = proof.attempt(estate, session, timing);

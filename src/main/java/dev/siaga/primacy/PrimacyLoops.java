@@ -8,6 +8,7 @@ import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.GuardWatch;
+import dev.siaga.operator.Backlog;
 import dev.siaga.operator.Brake;
 import dev.siaga.operator.Chores;
 import dev.siaga.operator.Loop;
@@ -53,6 +54,7 @@ public class PrimacyLoops {
     private final PrimacyKeeper keeper;
     private final EstateNews news;
     private final Refusals refusals;
+    private final Backlog backlog;
     private final boolean enabled;
     private final Duration lookEvery;
     private volatile Duration share = Duration.ZERO;
@@ -75,6 +77,7 @@ public class PrimacyLoops {
             PrimacyKeeper keeper,
             EstateNews news,
             Refusals refusals,
+            Backlog backlog,
             @ConfigProperty(name = "siaga.loops", defaultValue = "true") boolean enabled,
             @ConfigProperty(name = "siaga.look-every", defaultValue = "0.9S") Duration lookEvery) {
         this.estates = estates;
@@ -88,6 +91,7 @@ public class PrimacyLoops {
         this.keeper = keeper;
         this.news = news;
         this.refusals = refusals;
+        this.backlog = backlog;
         this.enabled = enabled;
         this.lookEvery = lookEvery;
     }
@@ -122,7 +126,7 @@ public class PrimacyLoops {
 
     private void look() {
         Brake.FOR_PERMITS.press(OverduePermits.many(estates.all()));
-        if (rounds.lag(estates.all())) {
+        if (estates.crowd().many() && (backlog.take() || rounds.lag(estates.all()))) {
             Brake.FOR_PERMITS.touch();
         }
         refusals.forgetOld();

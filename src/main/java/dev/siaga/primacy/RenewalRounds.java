@@ -80,11 +80,11 @@ final class RenewalRounds {
     }
 
     /**
-     * Whether many estates wait for a session that is late, or not yet there. It needs only two short requests. So this
+     * Whether estates wait for a session that is late, or not yet there. It needs only two short requests. So this
      * shows an operator that is too busy before any permit does, and also where there are none yet.
      */
     boolean lag(Collection<EstateRuntime> estates) {
-        return new Crowd(estates.size()).many() && estates.stream().anyMatch(this::lags);
+        return estates.stream().anyMatch(this::lags);
     }
 
     private boolean lags(EstateRuntime estate) {
@@ -105,7 +105,7 @@ final class RenewalRounds {
         Duration lease = estate.estate().timing().lease();
         CitySight looks = estate.looks();
         return looks.renewalDue(lease)
-                && !(behind && looks.renewedWithin(lease.dividedBy(2)))
+                && !(behind && looks.renewalBegunWithin(lease.dividedBy(2)))
                 && !(crowd.many() && !looks.lookedOnce() && FirstLook.isAwaited(estate));
     }
 

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
@@ -27,6 +28,9 @@ import org.jboss.logging.Logger;
  */
 @Singleton
 public class Sessions {
+    /** How the names of their ConfigMaps begin. */
+    public static final String RECORDS = "siaga-session-";
+
     private static final Logger LOG = Logger.getLogger(Sessions.class);
     private static final String LEASE = "lease";
 
@@ -37,7 +41,6 @@ public class Sessions {
     private final KubernetesClient client;
     private final OperatorClock clock;
     private final String namespace;
-    private final Map<Duration, Duration> apiTimes = new ConcurrentHashMap<>();
     private final Map<Duration, Proof> proofs = new ConcurrentHashMap<>();
     private final Map<Duration, QuorumAnswer.Unavailable<?>> refusals = new ConcurrentHashMap<>();
 
@@ -58,11 +61,6 @@ public class Sessions {
                 .filter(proof -> clock.nanoTime() - proof.sentNanos() < length.toNanos());
     }
 
-    /** How long the last renewal waited for the API server's answer. */
-    public Duration apiTook(Duration length) {
-        return apiTimes.getOrDefault(length, Duration.ZERO);
-    }
-
     /** Why the last renewal proved nothing, where the quorum was asked. */
     public Optional<QuorumAnswer.Unavailable<?>> refusal(Duration length) {
         return Optional.ofNullable(refusals.get(length));
@@ -71,12 +69,14 @@ public class Sessions {
     /**
      * Renews the session, or opens one where there is none. The ConfigMap is read from the API server each time: a city whose own API is
      * unreachable must not go on holding primacy.
+     *
+     * @param apiTook is told how long that read took
      */
-    public Optional<Proof> renew(Duration length, Duration margin) {
+    public Optional<Proof> renew(Duration length, Duration margin, Consumer<Duration> apiTook) {
         refusals.remove(length);
         long asked = clock.nanoTime();
         ConfigMap record = stored(recordName(length));
-        apiTimes.put(length, Duration.ofNanos(clock.nanoTime() - asked));
+        apiTook.accept(Duration.ofNanos(clock.nanoTime() - asked));
         Optional<Long> lease = Optional.ofNullable(record).map(Sessions::leaseOf);
         if (lease.isEmpty()) {
             return open(length, record);
@@ -185,7 +185,7 @@ public class Sessions {
     }
 
     private static String recordName(Duration length) {
-        return "siaga-session-" + length.toMillis() + "ms";
+        return RECORDS + length.toMillis() + "ms";
     }
 
     /** A call gives up early enough for the next renewal to have its try. */

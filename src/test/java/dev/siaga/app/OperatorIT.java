@@ -9,7 +9,6 @@ import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.adapter.etcd.QuorumKeys;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.operator.FirstTurns;
 import dev.siaga.traffic.TrafficSlices;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,15 +69,29 @@ class OperatorIT {
     }
 
     @Test
-    void policies_have_their_first_turns_one_after_another_and_keep_their_other_settings() {
+    void policies_are_tried_again_for_ever_and_keep_their_other_settings() {
         var policies =
                 operator.getRegisteredController("failoverpolicy").orElseThrow().getConfiguration();
 
-        assertInstanceOf(FirstTurns.class, policies.getRateLimiter());
         assertEquals("siaga.dev/primacy", policies.getFinalizerName());
         assertEquals("failoverpolicy", policies.fieldManager());
         assertEquals(
                 -1, assertInstanceOf(GenericRetry.class, policies.getRetry()).getMaxAttempts());
+    }
+
+    @Test
+    void the_framework_has_the_operators_threads_and_its_lanes_to_the_api_server() {
+        var turns =
+                operator.getConfigurationService().getExecutorServiceManager().reconcileExecutorService();
+
+        String thread = CompletableFuture.supplyAsync(
+                        () -> Thread.currentThread().getName(), turns)
+                .join();
+
+        assertTrue(thread.startsWith("turn-others-"), thread);
+        assertEquals(
+                LanedHttp.class,
+                operator.getKubernetesClient().getHttpClient().getClass().getEnclosingClass());
     }
 
     @Test

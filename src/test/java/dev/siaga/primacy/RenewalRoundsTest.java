@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class RenewalRoundsTest {
@@ -31,7 +32,7 @@ class RenewalRoundsTest {
     private final List<Long> keptAliveAt = new ArrayList<>();
     private final Sessions sessions = new Sessions(null, null, clock, "siaga-system") {
         @Override
-        public Optional<Proof> renew(Duration length, Duration margin) {
+        public Optional<Proof> renew(Duration length, Duration margin, Consumer<Duration> apiTook) {
             keptAliveAt.add(clock.now().getEpochSecond());
             var proof = new Proof(7, clock.now(), clock.nanoTime());
             clock.passes(answeredAfter);
@@ -122,7 +123,6 @@ class RenewalRoundsTest {
     void many_lag_before_their_first_session_and_when_it_is_a_second_late() {
         List<EstateRuntime> many = Collections.nCopies(31, known());
         assertTrue(rounds.lag(many));
-        assertFalse(rounds.lag(many.subList(0, 30)));
 
         rounds.turn(many);
         clock.passes(Duration.ofMillis(2999));

@@ -50,9 +50,9 @@ class SessionsIT {
 
     @Test
     void aRestartedReplicaAdoptsTheSession() {
-        Sessions.Proof opened = replica().renew(LENGTH, MARGIN).orElseThrow();
+        Sessions.Proof opened = replica().renew(LENGTH, MARGIN, _ -> {}).orElseThrow();
 
-        Sessions.Proof adopted = replica().renew(LENGTH, MARGIN).orElseThrow();
+        Sessions.Proof adopted = replica().renew(LENGTH, MARGIN, _ -> {}).orElseThrow();
 
         assertEquals(opened.lease(), adopted.lease());
         assertTrue(adopted.sentNanos() > opened.sentNanos());
@@ -73,36 +73,37 @@ class SessionsIT {
                 OperatorCity.running().leases().stream()
                         .filter(lease -> !before.contains(lease))
                         .toList());
-        replicas.forEach(replica ->
-                assertEquals(winner, replica.renew(LENGTH, MARGIN).orElseThrow().lease()));
+        replicas.forEach(replica -> assertEquals(
+                winner, replica.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease()));
     }
 
     @Test
     void aSessionThatEndedAtTheQuorumIsOpenedAnewOnce() {
         Sessions one = replica();
         Sessions other = replica();
-        long ended = one.renew(LENGTH, MARGIN).orElseThrow().lease();
-        other.renew(LENGTH, MARGIN);
+        long ended = one.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
+        other.renew(LENGTH, MARGIN, _ -> {});
         assertTrue(etcd.revoke(ended, WITHIN) instanceof QuorumAnswer.Answered);
 
-        long reopened = one.renew(LENGTH, MARGIN).orElseThrow().lease();
+        long reopened = one.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
 
         assertNotEquals(ended, reopened);
-        assertEquals(reopened, other.renew(LENGTH, MARGIN).orElseThrow().lease());
+        assertEquals(
+                reopened, other.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease());
         assertEquals(reopened, recorded(LENGTH));
     }
 
     @Test
     void aRecordThatSaysNothingIsWrittenAnew() {
         Sessions replica = replica();
-        long first = replica.renew(LENGTH, MARGIN).orElseThrow().lease();
+        long first = replica.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
         for (Map<String, String> garbage : List.<Map<String, String>>of(Map.of(), Map.of("lease", "none"))) {
             record(LENGTH).edit(map -> {
                 map.setData(garbage);
                 return map;
             });
 
-            long next = replica.renew(LENGTH, MARGIN).orElseThrow().lease();
+            long next = replica.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
 
             assertNotEquals(first, next);
             assertEquals(next, recorded(LENGTH));
@@ -113,9 +114,10 @@ class SessionsIT {
     void eachLengthHasItsOwnSession() {
         Duration other = LENGTH.plusSeconds(1);
 
-        long lease = replica().renew(LENGTH, MARGIN).orElseThrow().lease();
+        long lease = replica().renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
 
-        assertNotEquals(lease, replica().renew(other, MARGIN).orElseThrow().lease());
+        assertNotEquals(
+                lease, replica().renew(other, MARGIN, _ -> {}).orElseThrow().lease());
         record(other).delete();
     }
 
@@ -123,28 +125,31 @@ class SessionsIT {
     void aSilentQuorumProvesNothingAndTheProofRunsOut() {
         Duration shortest = Duration.ofSeconds(3);
         Sessions replica = replica();
-        Sessions.Proof last = replica.renew(shortest, Duration.ofSeconds(1)).orElseThrow();
+        Sessions.Proof last =
+                replica.renew(shortest, Duration.ofSeconds(1), _ -> {}).orElseThrow();
         OperatorCity.running().stallQuorum();
 
-        assertEquals(Optional.empty(), replica.renew(shortest, Duration.ofSeconds(1)));
+        assertEquals(Optional.empty(), replica.renew(shortest, Duration.ofSeconds(1), _ -> {}));
 
         assertTrue(replica.current(shortest).filter(last::equals).isPresent(), "still within its length");
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> replica.current(shortest).isEmpty());
-        assertEquals(Optional.empty(), replica.renew(shortest, Duration.ofSeconds(1)));
+        assertEquals(Optional.empty(), replica.renew(shortest, Duration.ofSeconds(1), _ -> {}));
         OperatorCity.running().resumeQuorum();
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> replica.renew(shortest, Duration.ofSeconds(1)).isPresent());
+                .until(() ->
+                        replica.renew(shortest, Duration.ofSeconds(1), _ -> {}).isPresent());
         record(shortest).delete();
     }
 
     @Test
     void aLengthThatIsNotInWholeSecondsKeepsItsSession() {
         Duration length = Duration.ofMillis(8_500);
-        Sessions.Proof opened = replica().renew(length, MARGIN).orElseThrow();
+        Sessions.Proof opened = replica().renew(length, MARGIN, _ -> {}).orElseThrow();
 
         assertEquals(
-                opened.lease(), replica().renew(length, MARGIN).orElseThrow().lease());
+                opened.lease(),
+                replica().renew(length, MARGIN, _ -> {}).orElseThrow().lease());
         record(length).delete();
     }
 
@@ -157,7 +162,7 @@ class SessionsIT {
         List<Callable<Optional<Sessions.Proof>>> turns = replicas.stream()
                 .<Callable<Optional<Sessions.Proof>>>map(replica -> () -> {
                     barrier.await();
-                    return replica.renew(LENGTH, MARGIN);
+                    return replica.renew(LENGTH, MARGIN, _ -> {});
                 })
                 .toList();
         try (var threads = Executors.newFixedThreadPool(replicas.size())) {

@@ -1,0 +1,80 @@
+package dev.siaga.app;
+
+import dev.siaga.operator.Backlog;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.StandardHttpClient;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Disposes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+/**
+ * The operator's Kubernetes client. A thread of Vert.x makes handshakes and reads answers in the order in which they
+ * come. With hundreds of estates that line can be seconds long, so the lead and the permits don't stand in it.
+ */
+@Singleton
+class ApiConnections {
+    private static final int THREADS_OF_OTHERS = 4;
+
+    private final Vertx heartbeat = threads(1);
+    private final Vertx others;
+
+    ApiConnections() {
+        this(threads(THREADS_OF_OTHERS));
+    }
+
+    ApiConnections(Vertx others) {
+        this.others = others;
+    }
+
+    /** @param renewing Quarkus's own threads. They also ask the quorum and Patroni, which a permit needs as well. */
+    @Produces
+    @ApplicationScoped
+    KubernetesClient client(
+            Config config,
+            KubernetesSerialization json,
+            Vertx renewing,
+            Backlog backlog,
+            @ConfigProperty(name = "siaga.namespace") String namespace) {
+        Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes = Map.of(
+                ApiLane.HEARTBEAT, lane(config, heartbeat),
+                ApiLane.PERMITS, lane(config, renewing),
+                ApiLane.OTHERS, lane(config, others));
+        Executor reader = work -> others.runOnContext(_ -> work.run());
+        return new KubernetesClientBuilder()
+                .withKubernetesSerialization(json)
+                .withConfig(config)
+                .withHttpClientFactory(new LanedHttp(lanes, namespace, () -> backlog.measure(reader)))
+                .build();
+    }
+
+    void close(@Disposes KubernetesClient client) {
+        client.close();
+        heartbeat.close();
+        others.close();
+    }
+
+    private static StandardHttpClient<?, ?, ?> lane(Config config, Vertx threads) {
+        return (StandardHttpClient<?, ?, ?>)
+                new VertxHttpClientFactory(threads).newBuilder(config).build();
+    }
+
+    /** Without a cache of files: the operator's file system can't be written. */
+    private static Vertx threads(int count) {
+        return Vertx.vertx(new VertxOptions()
+                .setEventLoopPoolSize(count)
+                .setUseDaemonThread(true)
+                .setFileSystemOptions(
+                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
+    }
+}

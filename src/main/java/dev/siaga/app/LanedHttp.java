@@ -1,0 +1,85 @@
+package dev.siaga.app;
+
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.http.StandardHttpClient;
+import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
+import io.fabric8.kubernetes.client.http.StandardHttpRequest;
+import io.fabric8.kubernetes.client.http.StandardWebSocketBuilder;
+import io.fabric8.kubernetes.client.http.WebSocket;
+import io.fabric8.kubernetes.client.http.WebSocketResponse;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Sends each request of one Kubernetes client through its {@link ApiLane}. Two clients wouldn't do: the framework elects
+ * the leader with the client that it uses for all else. Tokens and second tries are handled above the lanes, once.
+ */
+final class LanedHttp implements HttpClient.Factory {
+    private final Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes;
+    private final String namespace;
+    private final Runnable beforeOthers;
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    /**
+     * @param namespace the operator's own
+     * @param beforeOthers runs before each request of that lane
+     */
+    LanedHttp(Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes, String namespace, Runnable beforeOthers) {
+        this.beforeOthers = beforeOthers;
+        this.lanes = lanes;
+        this.namespace = namespace;
+    }
+
+    @Override
+    public HttpClient.Builder newBuilder() {
+        return new ClientBuilder();
+    }
+
+    private final class ClientBuilder extends StandardHttpClientBuilder<Client, LanedHttp, ClientBuilder> {
+        ClientBuilder() {
+            super(LanedHttp.this);
+        }
+
+        @Override
+        public Client build() {
+            return new Client(this);
+        }
+
+        @Override
+        protected ClientBuilder newInstance(LanedHttp same) {
+            return new ClientBuilder();
+        }
+    }
+
+    private final class Client extends StandardHttpClient<Client, LanedHttp, ClientBuilder> {
+        Client(ClientBuilder builder) {
+            super(builder, ended);
+        }
+
+        @Override
+        public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
+                StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+            ApiLane lane = ApiLane.of(request.uri().getRawPath(), namespace);
+            if (lane == ApiLane.OTHERS) {
+                beforeOthers.run();
+            }
+            return lanes.get(lane).consumeBytesDirect(request, consumer);
+        }
+
+        @Override
+        public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
+                StandardWebSocketBuilder watch, WebSocket.Listener listener) {
+            return lanes.get(ApiLane.OTHERS).buildWebSocketDirect(watch, listener);
+        }
+
+        @Override
+        protected void doClose() {
+            lanes.values().forEach(HttpClient::close);
+        }
+    }
+}
