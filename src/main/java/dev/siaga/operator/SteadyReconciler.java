@@ -113,8 +113,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     }
 
     /**
-     * The whole turn is taken apart, a few at a time: a failover needs the processors just when every city has
-     * news.
+     * The whole turn is taken apart, a few at a time: a failover needs the processors just when every city has news.
      *
      * @param turn is given the resource as it was written last, and answers its status
      */

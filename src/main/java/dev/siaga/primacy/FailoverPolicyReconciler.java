@@ -94,9 +94,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         this.news = news;
     }
 
-    /**
-     * What the framework does for the finalizer it tries again for ever, about every quarter of a minute.
-     */
+    /** What the framework does for the finalizer it tries again for ever, about every quarter of a minute. */
     @Override
     public void updateConfigurationFrom(ControllerConfigurationOverrider<FailoverPolicy> configuration) {
         configuration.withRetry(new GenericRetry().withoutMaxAttempts());
