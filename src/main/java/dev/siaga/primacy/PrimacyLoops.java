@@ -54,7 +54,6 @@ public class PrimacyLoops {
     private final PrimacyKeeper keeper;
     private final EstateNews news;
     private final Refusals refusals;
-    private final Backlog backlog;
     private final boolean enabled;
     private final Duration lookEvery;
     private volatile Duration share = Duration.ZERO;
@@ -87,11 +86,10 @@ public class PrimacyLoops {
         this.guard = guard;
         this.guardWatch = guardWatch;
         this.reader = reader;
-        this.rounds = new RenewalRounds(sessions, keeper, refusals);
+        this.rounds = new RenewalRounds(sessions, keeper, refusals, backlog);
         this.keeper = keeper;
         this.news = news;
         this.refusals = refusals;
-        this.backlog = backlog;
         this.enabled = enabled;
         this.lookEvery = lookEvery;
     }
@@ -126,7 +124,7 @@ public class PrimacyLoops {
 
     private void look() {
         Brake.FOR_PERMITS.press(OverduePermits.many(estates.all()));
-        if (estates.crowd().many() && (backlog.take() || rounds.lag(estates.all()))) {
+        if (rounds.lag(estates.all())) {
             Brake.FOR_PERMITS.touch();
         }
         refusals.forgetOld();

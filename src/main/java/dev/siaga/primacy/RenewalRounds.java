@@ -5,6 +5,7 @@ import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.FirstLook;
+import dev.siaga.operator.Backlog;
 import dev.siaga.operator.Chores;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Refusals;
@@ -34,6 +35,7 @@ final class RenewalRounds {
     private final Sessions sessions;
     private final PrimacyKeeper keeper;
     private final Refusals refusals;
+    private final Backlog backlog;
     /** All at once, so that they share their requests to the quorum. */
     private final Chores<EstateKey> renewing = new Chores<>();
 
@@ -41,10 +43,11 @@ final class RenewalRounds {
     /** Those that were renewed, and are still about. */
     private final Set<EstateRuntime> begun = Collections.newSetFromMap(new WeakHashMap<>());
 
-    RenewalRounds(Sessions sessions, PrimacyKeeper keeper, Refusals refusals) {
+    RenewalRounds(Sessions sessions, PrimacyKeeper keeper, Refusals refusals, Backlog backlog) {
         this.sessions = sessions;
         this.keeper = keeper;
         this.refusals = refusals;
+        this.backlog = backlog;
     }
 
     void turn(Collection<EstateRuntime> estates) {
@@ -80,11 +83,13 @@ final class RenewalRounds {
     }
 
     /**
-     * Whether estates wait for a session that is late, or not yet there. It needs only two short requests. So this
-     * shows an operator that is too busy before any permit does, and also where there are none yet.
+     * Whether many estates wait for answers to be read, or for a session that is late or not yet there. That needs only
+     * two short requests. So this shows a busy operator before any permit does, and also where there are none yet.
      */
     boolean lag(Collection<EstateRuntime> estates) {
-        return estates.stream().anyMatch(this::lags);
+        // Taken also among few, or it would count when they have become many.
+        boolean readLate = backlog.take();
+        return new Crowd(estates.size()).many() && (readLate || estates.stream().anyMatch(this::lags));
     }
 
     private boolean lags(EstateRuntime estate) {

@@ -9,6 +9,7 @@ import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
+import dev.siaga.operator.Backlog;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.Sessions;
@@ -21,7 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +57,9 @@ class RenewalRoundsTest {
             countedFrom.add(session.sentAt().getEpochSecond());
         }
     };
-    private final RenewalRounds rounds = new RenewalRounds(sessions, keeper, new Refusals(new SimpleMeterRegistry()));
+    private final Backlog backlog = new Backlog();
+    private final RenewalRounds rounds =
+            new RenewalRounds(sessions, keeper, new Refusals(new SimpleMeterRegistry()), backlog);
     private Optional<Sessions.Proof> last = Optional.empty();
     private Duration answeredAfter = Duration.ZERO;
     private Runnable meanwhile = () -> {};
@@ -129,6 +134,26 @@ class RenewalRoundsTest {
         assertFalse(rounds.lag(many));
         clock.passes(Duration.ofMillis(1));
         assertTrue(rounds.lag(many));
+        assertFalse(rounds.lag(many.subList(0, 30)));
+    }
+
+    @Test
+    void an_answer_that_was_read_late_counts_once_and_only_among_many() {
+        List<EstateRuntime> many = Collections.nCopies(31, known());
+        rounds.turn(many);
+
+        readLate();
+        assertTrue(rounds.lag(many));
+        assertFalse(rounds.lag(many));
+
+        readLate();
+        assertFalse(rounds.lag(many.subList(0, 30)));
+        assertFalse(rounds.lag(many));
+    }
+
+    private void readLate() {
+        var busy = CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS);
+        backlog.measure(reading -> CompletableFuture.runAsync(reading, busy).join());
     }
 
     @Test
