@@ -156,7 +156,7 @@ test-all: jdk target/test.classpath ## All of `make test`, and the long fault sc
 	$(call run-tests, -DexcludedGroups=none, WHOLE=whole, tracing)
 
 NATIVE_UNIT = UnansweredTest,SloImportTest
-NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentRestartIT,UnfinishedStartIT,FailoverIT
+NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentRestartIT,UnfinishedStartIT,FailoverIT,NoMoveIT
 
 .PHONY: test-native
 test-native: jdk target/test.classpath ## The plugin, the page, restarts and failovers, with the executable that make native built (EXECUTABLE=)

@@ -1,5 +1,7 @@
 package dev.siaga.lab;
 
+import dev.siaga.operator.ApiSockets;
+import dev.siaga.operator.ApiSockets.Silence;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -7,9 +9,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** Opens a client on a kubeconfig. It doesn't retry: who awaits a condition asks again, and a fault should show at once. */
 final class Clients {
+    private static final Silence AFTER_POWER_CUT = new Silence(Duration.ofSeconds(10), Duration.ZERO);
+
     private Clients() {}
 
     static KubernetesClient open(Path kubeconfig) {
@@ -18,7 +23,10 @@ final class Clients {
             config.setRequestRetryBackoffLimit(0);
             config.setConnectionTimeout(5_000);
             config.setRequestTimeout(20_000);
-            return new KubernetesClientBuilder().withConfig(config).build();
+            return new KubernetesClientBuilder()
+                    .withConfig(config)
+                    .withHttpClientFactory(new ApiSockets(AFTER_POWER_CUT))
+                    .build();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

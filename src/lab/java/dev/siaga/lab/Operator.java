@@ -1,5 +1,6 @@
 package dev.siaga.lab;
 
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -45,6 +46,21 @@ public final class Operator {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no operator runs in " + city.city()));
         city.signalPod(NAMESPACE, pod.getMetadata().getName(), Signal.KILL, Optional.empty());
+    }
+
+    /** The API server that it speaks to loses power, and another one takes its place. */
+    public DeadConnections loseConnections() {
+        return DeadConnections.of(
+                city.city(),
+                runningPods().stream().map(pod -> pod.getStatus().getPodIP()).toList());
+    }
+
+    /** How often the kubelet has started its replicas again. */
+    public int restarts() {
+        return runningPods().stream()
+                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+                .mapToInt(ContainerStatus::getRestartCount)
+                .sum();
     }
 
     /** A rolling restart, as an upgrade does it. */

@@ -1,12 +1,13 @@
 package dev.siaga.app;
 
+import dev.siaga.operator.ApiSockets;
+import dev.siaga.operator.ApiSockets.Silence;
 import dev.siaga.operator.Backlog;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.http.StandardHttpClient;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -14,6 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -25,6 +27,13 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @Singleton
 class ApiConnections {
     private static final int THREADS_OF_OTHERS = 4;
+    /**
+     * When the first request times out, the other connections to that machine are gone: each would cost a timeout, too.
+     * An API server ends its own answers after a minute.
+     */
+    private static final Silence OF_REQUESTS = new Silence(Duration.ofSeconds(3), Duration.ofSeconds(70));
+    /** After a short fault of the network, hundreds of new watches would take the time that the permits need. */
+    private static final Silence OF_WATCHES = new Silence(Duration.ofSeconds(20), Duration.ZERO);
 
     private final Vertx heartbeat = threads(1);
     private final Vertx others;
@@ -46,10 +55,11 @@ class ApiConnections {
             Vertx renewing,
             Backlog backlog,
             @ConfigProperty(name = "siaga.namespace") String namespace) {
-        Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes = Map.of(
-                ApiLane.HEARTBEAT, lane(config, heartbeat),
-                ApiLane.PERMITS, lane(config, renewing),
-                ApiLane.OTHERS, lane(config, others));
+        Map<ApiLane, HttpClient.Factory> lanes = Map.of(
+                ApiLane.HEARTBEAT, new ApiSockets(OF_REQUESTS, heartbeat),
+                ApiLane.PERMITS, new ApiSockets(OF_REQUESTS, renewing),
+                ApiLane.OTHERS, new ApiSockets(OF_REQUESTS, others),
+                ApiLane.WATCHES, new ApiSockets(OF_WATCHES, others));
         Executor reader = work -> others.runOnContext(_ -> work.run());
         return new KubernetesClientBuilder()
                 .withKubernetesSerialization(json)
@@ -62,11 +72,6 @@ class ApiConnections {
         client.close();
         heartbeat.close();
         others.close();
-    }
-
-    private static StandardHttpClient<?, ?, ?> lane(Config config, Vertx threads) {
-        return (StandardHttpClient<?, ?, ?>)
-                new VertxHttpClientFactory(threads).newBuilder(config).build();
     }
 
     /** Without a cache of files: the operator's file system can't be written. */

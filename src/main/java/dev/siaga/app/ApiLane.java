@@ -8,7 +8,9 @@ enum ApiLane {
     /** The leader's Lease and the record of the session. They are few, and all estates depend on them. */
     HEARTBEAT,
     PERMITS,
-    OTHERS;
+    OTHERS,
+    /** They use the threads of {@link #OTHERS}. */
+    WATCHES;
 
     /**
      * @param path may begin with that of a proxy

@@ -10,9 +10,11 @@ import io.fabric8.kubernetes.client.http.StandardWebSocketBuilder;
 import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.http.WebSocketResponse;
 import java.nio.ByteBuffer;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the leader with the client that it uses for all else. Tokens and second tries are handled above the lanes, once.
  */
 final class LanedHttp implements HttpClient.Factory {
-    private final Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes;
+    private final Map<ApiLane, HttpClient.Factory> sockets;
     private final String namespace;
     private final Runnable beforeOthers;
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -29,9 +31,9 @@ final class LanedHttp implements HttpClient.Factory {
      * @param namespace the operator's own
      * @param beforeOthers runs before each request of that lane
      */
-    LanedHttp(Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes, String namespace, Runnable beforeOthers) {
+    LanedHttp(Map<ApiLane, HttpClient.Factory> sockets, String namespace, Runnable beforeOthers) {
         this.beforeOthers = beforeOthers;
-        this.lanes = lanes;
+        this.sockets = sockets;
         this.namespace = namespace;
     }
 
@@ -45,9 +47,31 @@ final class LanedHttp implements HttpClient.Factory {
             super(LanedHttp.this);
         }
 
+        /** A client that is derived from another shares its lanes. */
         @Override
         public Client build() {
-            return new Client(this);
+            return new Client(this, client == null ? lanes() : client.lanes);
+        }
+
+        private Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes() {
+            Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes = new EnumMap<>(ApiLane.class);
+            sockets.forEach((lane, factory) -> lanes.put(lane, alike(factory.newBuilder())));
+            return lanes;
+        }
+
+        /** From the Config, each lane would read all certificates again. */
+        private StandardHttpClient<?, ?, ?> alike(HttpClient.Builder lane) {
+            if (connectTimeout != null) {
+                lane.connectTimeout(connectTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            }
+            return (StandardHttpClient<?, ?, ?>) lane.followAllRedirects()
+                    .sslContext(keyManagers, trustManagers)
+                    .tlsVersions(tlsVersions)
+                    .tlsServerName(tlsServerName)
+                    .proxyType(proxyType)
+                    .proxyAddress(proxyAddress)
+                    .proxyAuthorization(proxyAuthorization)
+                    .build();
         }
 
         @Override
@@ -57,8 +81,11 @@ final class LanedHttp implements HttpClient.Factory {
     }
 
     private final class Client extends StandardHttpClient<Client, LanedHttp, ClientBuilder> {
-        Client(ClientBuilder builder) {
+        private final Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes;
+
+        Client(ClientBuilder builder, Map<ApiLane, StandardHttpClient<?, ?, ?>> lanes) {
             super(builder, ended);
+            this.lanes = lanes;
         }
 
         @Override
@@ -74,7 +101,7 @@ final class LanedHttp implements HttpClient.Factory {
         @Override
         public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
                 StandardWebSocketBuilder watch, WebSocket.Listener listener) {
-            return lanes.get(ApiLane.OTHERS).buildWebSocketDirect(watch, listener);
+            return lanes.get(ApiLane.WATCHES).buildWebSocketDirect(watch, listener);
         }
 
         @Override

@@ -3,6 +3,8 @@ package dev.siaga.cli;
 import static io.fabric8.kubernetes.client.utils.Utils.isNotNullOrEmpty;
 
 import dev.siaga.adapter.wire.PemTls;
+import dev.siaga.operator.ApiSockets;
+import dev.siaga.operator.ApiSockets.Silence;
 import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +31,8 @@ import java.util.stream.Collectors;
  * context, also with that one's token and key.
  */
 final class ClusterAccess {
+    private static final Duration MACHINE_SILENT = Duration.ofSeconds(30);
+
     private final String context;
     private final Config config;
     private final KubernetesClientBuilder client = new KubernetesClientBuilder();
@@ -106,10 +111,11 @@ final class ClusterAccess {
         config.setRequestRetryBackoffLimit(1);
         authority(); // so that a missing file is named
         readKey();
-        if (isNotNullOrEmpty(config.getTlsServerName())) {
-            client.withHttpClientFactory(new ServerName(config.getTlsServerName()));
-            config.setTlsServerName(null); // or the client warns that it ignores it
-        }
+        // The request's own timeout comes first where it applies: it says better what happened.
+        var allowed = new Silence(MACHINE_SILENT, Duration.ofMillis(patience).multipliedBy(2));
+        String name = config.getTlsServerName();
+        client.withHttpClientFactory(isNotNullOrEmpty(name) ? new ServerName(name, allowed) : new ApiSockets(allowed));
+        config.setTlsServerName(null); // or the client warns that it ignores it
         return new Cluster(context, client.withConfig(config).build(), namespace);
     }
 

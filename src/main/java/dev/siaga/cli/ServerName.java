@@ -1,11 +1,6 @@
 package dev.siaga.cli;
 
-import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
-import io.netty.handler.ssl.DelegatingSslContext;
-import io.vertx.core.net.JdkSSLEngineOptions;
-import io.vertx.core.net.SSLEngineOptions;
-import io.vertx.core.spi.tls.SslContextFactory;
-import io.vertx.ext.web.client.WebClientOptions;
+import dev.siaga.operator.ApiSockets;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
@@ -15,10 +10,11 @@ import javax.net.ssl.SSLParameters;
  * Clients that ask for a cluster's {@code tls-server-name}, which tunnels and gateways need. Java then accepts a certificate for that name, or for the
  * server's address.
  */
-final class ServerName extends VertxHttpClientFactory {
+final class ServerName extends ApiSockets {
     private final SNIHostName name;
 
-    ServerName(String name) {
+    ServerName(String name, Silence allowed) {
+        super(allowed);
         try {
             this.name = new SNIHostName(name);
         } catch (IllegalArgumentException _) {
@@ -27,29 +23,9 @@ final class ServerName extends VertxHttpClientFactory {
     }
 
     @Override
-    protected void additionalConfig(WebClientOptions options) {
-        SSLEngineOptions usual = options.getSslEngineOptions();
-        options.setSslEngineOptions(new JdkSSLEngineOptions() {
-            @Override
-            public JdkSSLEngineOptions copy() {
-                return this;
-            }
-
-            @Override
-            public SslContextFactory sslContextFactory() {
-                return naming(usual.sslContextFactory());
-            }
-        });
-    }
-
-    private SslContextFactory naming(SslContextFactory usual) {
-        return () -> new DelegatingSslContext(usual.create()) {
-            @Override
-            protected void initEngine(SSLEngine engine) {
-                SSLParameters parameters = engine.getSSLParameters();
-                parameters.setServerNames(List.of(name));
-                engine.setSSLParameters(parameters);
-            }
-        };
+    protected void prepare(SSLEngine engine) {
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setServerNames(List.of(name));
+        engine.setSSLParameters(parameters);
     }
 }

@@ -1,5 +1,6 @@
 package dev.siaga.cli;
 
+import io.vertx.core.http.HttpClosedException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -60,6 +61,7 @@ final class Unanswered {
                     when message.contains("refused") ->
                         "The connection to the server %s was refused - did you specify the right host or port?"
                                 .formatted(authority);
+                    case HttpClosedException _ -> UNABLE + "unexpected EOF";
                     case IOException _ -> UNABLE + message;
                     default -> null;
                 });

@@ -3,13 +3,14 @@ package dev.siaga.together;
 import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
-/** What an API server makes of Siaga's kinds and of rights to them, in one JVM. Each class has a server of its own. */
+/** What an API server makes of Siaga's kinds, rights and connections, in one JVM. Each class has a server of its own. */
 @Suite(failIfNoTests = false)
 @SelectClasses(
         names = {
             "dev.siaga.api.AdmissionIT",
             "dev.siaga.api.HostileResourcesIT",
             "dev.siaga.api.StoredObjectsIT",
+            "dev.siaga.app.ApiConnectionsIT",
             "dev.siaga.page.RightsIT",
             "dev.siaga.traffic.SlicesIT"
         })

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,25 @@ class UnansweredTest {
                     "error: the context jakarta: You must be logged in to the server (Unauthorized): log in again, as your kubeconfig does it\n";
             assertEquals(expired, run(url, "incident list"));
             assertEquals(expired, run(url, "incident declare x --severity SEV2"));
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void an_answer_that_stops_halfway_ends_the_command() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+        });
+        server.start();
+        try {
+            assertEquals(
+                    "error: the context jakarta: Unable to connect to the server: unexpected EOF\n",
+                    run("http://127.0.0.1:" + server.getAddress().getPort(), "incident list --request-timeout 2"));
         } finally {
             server.stop(0);
         }

@@ -1,7 +1,5 @@
 package dev.siaga.lab.estate;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.lab.Patience;
@@ -41,14 +39,14 @@ final class StretchedEstate extends Databases {
 
     /** Waits until every member runs, one of them as primary and the others streaming. */
     void awaitStreaming(Duration atMost) {
-        await("one stretched primary and all others streaming")
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(250))
-                .atMost(atMost)
-                .until(() -> primary()
+        Patience.until(
+                "one stretched primary and all others streaming",
+                atMost,
+                () -> primary()
                         .map(DatabaseMember::city)
                         .filter(this::isStreaming)
-                        .isPresent());
+                        .isPresent(),
+                () -> ": " + states());
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.wire.Fields;
+import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.lab.Patience;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -17,6 +18,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -170,6 +173,45 @@ class NoMoveIT extends FaultScenario {
 
     @Test
     @Order(4)
+    @Fault("one-api-server-dies")
+    void when_one_of_several_api_servers_loses_power_the_operators_go_on_with_another() {
+        var operator = lab().operator(old().name());
+        // Until then a permit may be one of the lab's short lease.
+        awaitNothingMovesFor(Duration.ofSeconds(8));
+        int restarts = operator.restarts();
+
+        // Only a watch shows a new object. A changed one also comes back when its status is written.
+        var news = client(old())
+                .resources(Incident.class)
+                .inNamespace(Estate.NAMESPACE)
+                .withName("news");
+
+        try (var _ = operator.loseConnections()) {
+            client(old())
+                    .resource("""
+                    apiVersion: siaga.dev/v1alpha1
+                    kind: Incident
+                    metadata: {name: news, namespace: %s}
+                    spec:
+                      title: An API server is down
+                      severity: SEV4
+                      declared: {by: platform, at: "%s"}
+                      affected: {cities: [%s]}
+                    """.formatted(Estate.NAMESPACE, Instant.now().truncatedTo(ChronoUnit.SECONDS), old()))
+                    .create();
+            awaitNothingMovesFor(Duration.ofSeconds(20));
+            running().until("a new Incident to be seen", RTO, () -> news.get().getStatus() != null);
+        } finally {
+            news.delete();
+        }
+
+        tell("one-api-server-dies");
+        assertUnnoticed();
+        assertEquals(restarts, operator.restarts(), "replicas that started anew");
+    }
+
+    @Test
+    @Order(5)
     @Fault("incident-adopted")
     void an_open_incident_of_a_city_that_loses_power_goes_on_in_the_primary_city() {
         // No upgrade happens here, so the lab's short lease must do.

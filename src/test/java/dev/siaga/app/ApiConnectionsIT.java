@@ -1,0 +1,89 @@
+package dev.siaga.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.lab.City;
+import dev.siaga.lab.DeadConnections;
+import dev.siaga.lab.Network;
+import dev.siaga.lab.Patience;
+import dev.siaga.lab.SingleCity;
+import dev.siaga.operator.Backlog;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The operator's client, when the machine of its API server dies and another one answers at that address. */
+class ApiConnectionsIT {
+    private static final String OWN = "default";
+    private static final int AT_ONCE = 8;
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    private final Vertx renewing = Vertx.vertx();
+    private final ApiConnections connections = new ApiConnections();
+    private SingleCity city;
+    private KubernetesClient client;
+
+    @BeforeEach
+    void connect(@TempDir Path folder) throws IOException {
+        city = SingleCity.start(folder);
+        var config = Config.fromKubeconfig(Files.readString(city.kubeconfig()));
+        config.setRequestRetryBackoffLimit(0);
+        client = connections.client(config, city.client().getKubernetesSerialization(), renewing, new Backlog(), OWN);
+    }
+
+    @AfterEach
+    void close() {
+        connections.close(client);
+        renewing.close();
+        city.close();
+    }
+
+    @Test
+    void only_one_request_fails_and_a_watch_shows_what_it_has_missed() {
+        var maps = client.configMaps().inNamespace(OWN).inform();
+        openSeveralForPermits();
+
+        try (maps;
+                var dead = DeadConnections.of(City.JAKARTA, List.of(Network.OBSERVER_IP))) {
+            assertTrue(dead.count() > AT_ONCE);
+            var permits = client.leases().inNamespace(OWN);
+            assertThrows(KubernetesClientException.class, permits::list);
+            assertEquals(List.of(), permits.list().getItems());
+
+            client.resource(new ConfigMapBuilder()
+                            .withNewMetadata()
+                            .withNamespace(OWN)
+                            .withName("news")
+                            .endMetadata()
+                            .build())
+                    .create();
+            Patience.until("the watch's news", SOON, () -> maps.getStore().getByKey(OWN + "/news") != null);
+        }
+    }
+
+    /** Each is answered only after a second, so none can use the connection of another. */
+    private void openSeveralForPermits() {
+        var http = client.getHttpClient();
+        var slow = http.newHttpRequestBuilder()
+                .uri(client.getMasterUrl() + "apis/coordination.k8s.io/v1/leases?watch=true&timeoutSeconds=1")
+                .build();
+        var answers = Stream.generate(() -> http.sendAsync(slow, String.class))
+                .limit(AT_ONCE)
+                .toList();
+        answers.forEach(answer -> assertTrue(answer.join().isSuccessful()));
+    }
+}
