@@ -1,47 +1,67 @@
 package dev.siaga.lab;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What clients see when one of several API servers loses power: their open connections are silent and nobody closes
  * them, while new ones are answered.
  */
 public final class DeadConnections implements AutoCloseable {
-    private final City city;
-    private final List<String> peers;
+    /** Columns of what {@code ss} prints. */
+    private static final int LOCAL = 2;
 
-    private DeadConnections(City city, List<String> peers) {
-        this.city = city;
-        this.peers = peers;
-    }
+    private static final int PEER = 3;
 
-    /** All that these addresses have open to the city's API server now. */
-    public static DeadConnections of(City city, List<String> clients) {
-        var peers = clients.stream().flatMap(ip -> open(city, ip).stream()).toList();
-        if (peers.isEmpty()) {
-            throw new IllegalStateException(clients + " have no connection to the API server of " + city);
+    private record Client(String ip, String port) {
+        static Client in(String line, int column, String ip) {
+            String address = line.strip().split("\\s+")[column];
+            return new Client(ip, address.substring(address.lastIndexOf(':') + 1));
         }
-        var dead = new DeadConnections(city, peers);
-        dead.rules("add");
-        return dead;
     }
 
-    private static List<String> open(City city, String ip) {
-        var listing = "nsenter --net=/run/netns/%s ss -Htn state established sport = :6443 dst %s";
-        return Command.line(listing.formatted(city.hostNamespace(), ip))
-                .lines()
-                .map(line -> line.substring(line.lastIndexOf(':') + 1).strip())
-                .map(port -> "to %s ipproto tcp dport %s".formatted(ip, port))
-                .toList();
+    private final City city;
+    private final List<Client> clients;
+
+    private DeadConnections(City city, Stream<Client> open) {
+        this.city = city;
+        clients = open.toList();
+        if (clients.isEmpty()) {
+            throw new IllegalStateException("found no connection to the API server of " + city);
+        }
+        rules("add");
+    }
+
+    /** All that Pods with these addresses have open now. */
+    static DeadConnections ofPods(City city, List<String> ips) {
+        var listing =
+                "nsenter --net=/run/netns/" + city.hostNamespace() + " ss -Htn state established sport = :6443 dst ";
+        return new DeadConnections(
+                city,
+                ips.stream().flatMap(ip -> Command.line(listing + ip).lines().map(line -> Client.in(line, PEER, ip))));
+    }
+
+    /** The same for a process outside the cities. */
+    public static DeadConnections ofProcess(City city, long pid) {
+        return new DeadConnections(
+                city,
+                Command.line("ss -Htnp state established dport = :6443 dst " + city.hostIp())
+                        .lines()
+                        .filter(line -> line.contains("pid=" + pid + ","))
+                        .map(line -> Client.in(line, LOCAL, Network.OBSERVER_IP)));
     }
 
     public int count() {
-        return peers.size();
+        return clients.size();
     }
 
+    /** By one command, so that hundreds die at the same moment. */
     private void rules(String verb) {
-        peers.forEach(
-                peer -> Command.line("ip -n %s rule %s %s blackhole".formatted(city.hostNamespace(), verb, peer)));
+        var command = Stream.of("sh", "-c", "printf '%s\\n' \"$@\" | ip -n \"$0\" -batch -", city.hostNamespace());
+        var rules = clients.stream()
+                .map(client ->
+                        "rule %s to %s ipproto tcp dport %s blackhole".formatted(verb, client.ip(), client.port()));
+        Command.run(Stream.concat(command, rules).toList());
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class Operator {
 
     /** The API server that it speaks to loses power, and another one takes its place. */
     public DeadConnections loseConnections() {
-        return DeadConnections.of(
+        return DeadConnections.ofPods(
                 city.city(),
                 runningPods().stream().map(pod -> pod.getStatus().getPodIP()).toList());
     }

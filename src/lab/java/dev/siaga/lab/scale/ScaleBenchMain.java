@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * {@code make bench-scale}: so many estates on one operator: how soon it guards all, how evenly it renews
- * their permits, what that costs, and whether they last through an election at the quorum, an upgrade and the loss of a city.
+ * their permits, what that costs, and whether they last through an election at the quorum, an upgrade, and the
+ * loss of an API server or a city.
  * Arguments: run folder, how many estates, how many of them have their primary elsewhere.
  */
 public final class ScaleBenchMain {
@@ -74,6 +75,7 @@ public final class ScaleBenchMain {
                 verdicts.add(bench.steady(rest));
                 verdicts.add(bench.cost(rest));
                 verdicts.add(faults.election());
+                verdicts.add(faults.lostApiServer());
                 if (verdicts.getFirst().met() && rest.rates().roomForAnotherOperator()) {
                     verdicts.add(faults.upgrade(bench.options()));
                 } else {

@@ -3,6 +3,8 @@ package dev.siaga.lab.scale;
 import static org.awaitility.Awaitility.await;
 
 import dev.siaga.incident.OperatorProcess;
+import dev.siaga.lab.City;
+import dev.siaga.lab.DeadConnections;
 import dev.siaga.lab.Network;
 import dev.siaga.lab.Niceness;
 import dev.siaga.lab.Progress;
@@ -163,6 +165,10 @@ final class ScaleCity implements AutoCloseable {
 
     void freezeQuorum(Duration time) throws InterruptedException {
         city.freezeQuorum(time);
+    }
+
+    DeadConnections loseApiServer() {
+        return DeadConnections.ofProcess(City.JAKARTA, operator.pid());
     }
 
     /** Its operator and its databases; its member of the quorum goes on. */

@@ -15,6 +15,9 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
     /** The longest that the quorum needs to choose another leader. */
     private static final Duration ELECTION = Duration.ofSeconds(4);
 
+    /** After this silence the operator opens its watches again. */
+    private static final Duration WATCHES_END = Duration.ofSeconds(20);
+
     /** The default of a FailoverPolicy. */
     private static final Duration RTO = Duration.ofMinutes(3);
 
@@ -24,6 +27,16 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
         var start = Instant.now();
         city.freezeQuorum(ELECTION);
         return survived("scale-election", start);
+    }
+
+    /** All requests need new connections at once, and later all watches do. */
+    Verdict lostApiServer() throws InterruptedException {
+        progress.say("the operator's API server loses power, and another one answers");
+        var start = Instant.now();
+        try (var dead = city.loseApiServer()) {
+            Thread.sleep(WATCHES_END);
+            return survived("scale-lost-api-server", start).tell("connections that died", "connections", dead.count());
+        }
     }
 
     /** The new operator knows nothing, and needs most of the processors to learn it. */
