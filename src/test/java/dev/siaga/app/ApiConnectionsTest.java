@@ -119,6 +119,22 @@ class ApiConnectionsTest {
                 server.getLastRequest().getHeaders().headers("Authorization"));
     }
 
+    @Test
+    void a_lane_goes_through_the_proxy_with_its_login() throws InterruptedException {
+        Config proxied = new ConfigBuilder(Config.empty())
+                .withMasterUrl("http://127.0.0.1:1")
+                .withHttpProxy("http://127.0.0.1:" + server.getPort())
+                .withProxyUsername("siaga")
+                .withProxyPassword("secret")
+                .build();
+
+        try (var behind = connections.client(proxied, admin.getKubernetesSerialization(), renewing, backlog, OWN)) {
+            behind.raw("/api/v1/pods");
+        }
+
+        assertEquals("Basic c2lhZ2E6c2VjcmV0", server.getLastRequest().getHeader("Proxy-Authorization"));
+    }
+
     private void occupy(Vertx thread) {
         thread.runOnContext(_ -> released.join());
     }
