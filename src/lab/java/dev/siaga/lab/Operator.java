@@ -1,6 +1,5 @@
 package dev.siaga.lab;
 
-import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -57,10 +56,7 @@ public final class Operator {
 
     /** How often the kubelet has started its replicas again. */
     public int restarts() {
-        return runningPods().stream()
-                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .mapToInt(ContainerStatus::getRestartCount)
-                .sum();
+        return Restarts.of(runningPods());
     }
 
     /** A rolling restart, as an upgrade does it. */

@@ -128,6 +128,7 @@ class RenewalRoundsTest {
     void many_lag_before_their_first_session_and_when_it_is_a_second_late() {
         List<EstateRuntime> many = Collections.nCopies(31, known());
         assertTrue(rounds.lag(many));
+        assertFalse(rounds.lag(many.subList(0, 30)));
 
         rounds.turn(many);
         clock.passes(Duration.ofMillis(2999));

@@ -50,9 +50,9 @@ class SessionsIT {
 
     @Test
     void aRestartedReplicaAdoptsTheSession() {
-        Sessions.Proof opened = replica().renew(LENGTH, MARGIN, _ -> {}).orElseThrow();
+        Sessions.Proof opened = renew(replica(), LENGTH).orElseThrow();
 
-        Sessions.Proof adopted = replica().renew(LENGTH, MARGIN, _ -> {}).orElseThrow();
+        Sessions.Proof adopted = renew(replica(), LENGTH).orElseThrow();
 
         assertEquals(opened.lease(), adopted.lease());
         assertTrue(adopted.sentNanos() > opened.sentNanos());
@@ -73,37 +73,36 @@ class SessionsIT {
                 OperatorCity.running().leases().stream()
                         .filter(lease -> !before.contains(lease))
                         .toList());
-        replicas.forEach(replica -> assertEquals(
-                winner, replica.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease()));
+        replicas.forEach(replica ->
+                assertEquals(winner, renew(replica, LENGTH).orElseThrow().lease()));
     }
 
     @Test
     void aSessionThatEndedAtTheQuorumIsOpenedAnewOnce() {
         Sessions one = replica();
         Sessions other = replica();
-        long ended = one.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
-        other.renew(LENGTH, MARGIN, _ -> {});
+        long ended = renew(one, LENGTH).orElseThrow().lease();
+        renew(other, LENGTH);
         assertTrue(etcd.revoke(ended, WITHIN) instanceof QuorumAnswer.Answered);
 
-        long reopened = one.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
+        long reopened = renew(one, LENGTH).orElseThrow().lease();
 
         assertNotEquals(ended, reopened);
-        assertEquals(
-                reopened, other.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease());
+        assertEquals(reopened, renew(other, LENGTH).orElseThrow().lease());
         assertEquals(reopened, recorded(LENGTH));
     }
 
     @Test
     void aRecordThatSaysNothingIsWrittenAnew() {
         Sessions replica = replica();
-        long first = replica.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
+        long first = renew(replica, LENGTH).orElseThrow().lease();
         for (Map<String, String> garbage : List.<Map<String, String>>of(Map.of(), Map.of("lease", "none"))) {
             record(LENGTH).edit(map -> {
                 map.setData(garbage);
                 return map;
             });
 
-            long next = replica.renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
+            long next = renew(replica, LENGTH).orElseThrow().lease();
 
             assertNotEquals(first, next);
             assertEquals(next, recorded(LENGTH));
@@ -114,10 +113,9 @@ class SessionsIT {
     void eachLengthHasItsOwnSession() {
         Duration other = LENGTH.plusSeconds(1);
 
-        long lease = replica().renew(LENGTH, MARGIN, _ -> {}).orElseThrow().lease();
+        long lease = renew(replica(), LENGTH).orElseThrow().lease();
 
-        assertNotEquals(
-                lease, replica().renew(other, MARGIN, _ -> {}).orElseThrow().lease());
+        assertNotEquals(lease, renew(replica(), other).orElseThrow().lease());
         record(other).delete();
     }
 
@@ -145,11 +143,9 @@ class SessionsIT {
     @Test
     void aLengthThatIsNotInWholeSecondsKeepsItsSession() {
         Duration length = Duration.ofMillis(8_500);
-        Sessions.Proof opened = replica().renew(length, MARGIN, _ -> {}).orElseThrow();
+        Sessions.Proof opened = renew(replica(), length).orElseThrow();
 
-        assertEquals(
-                opened.lease(),
-                replica().renew(length, MARGIN, _ -> {}).orElseThrow().lease());
+        assertEquals(opened.lease(), renew(replica(), length).orElseThrow().lease());
         record(length).delete();
     }
 
@@ -162,12 +158,16 @@ class SessionsIT {
         List<Callable<Optional<Sessions.Proof>>> turns = replicas.stream()
                 .<Callable<Optional<Sessions.Proof>>>map(replica -> () -> {
                     barrier.await();
-                    return replica.renew(LENGTH, MARGIN, _ -> {});
+                    return renew(replica, LENGTH);
                 })
                 .toList();
         try (var threads = Executors.newFixedThreadPool(replicas.size())) {
             return threads.invokeAll(turns).stream().map(Future::resultNow).toList();
         }
+    }
+
+    private static Optional<Sessions.Proof> renew(Sessions replica, Duration length) {
+        return replica.renew(length, MARGIN, _ -> {});
     }
 
     private static long recorded(Duration length) {

@@ -2,7 +2,7 @@ package dev.siaga.lab.estate;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.lab.City;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
+import dev.siaga.lab.Restarts;
 import io.fabric8.kubernetes.api.model.Event;
 import java.time.Duration;
 
@@ -65,18 +65,13 @@ record FenceWatch(RunningEstate running) {
 
     /** How often the kubelets of a city have started its members again. */
     int restarts(City city) {
-        return running
-                .lab()
+        return Restarts.of(running.lab()
                 .city(city.name())
                 .client()
                 .pods()
                 .inNamespace(Estate.NAMESPACE)
                 .withLabel("cluster-name", Estate.SCOPE)
                 .list()
-                .getItems()
-                .stream()
-                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .mapToInt(ContainerStatus::getRestartCount)
-                .sum();
+                .getItems());
     }
 }

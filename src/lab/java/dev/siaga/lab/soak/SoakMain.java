@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
+import dev.siaga.lab.Restarts;
 import dev.siaga.lab.estate.RunningEstate;
 import dev.siaga.lab.estate.Verdict;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,11 +164,7 @@ public final class SoakMain {
                     .inNamespace(Sample.NAMESPACE)
                     .list()
                     .getItems()
-                    .forEach(pod -> restarts.put(
-                            pod.getMetadata().getName(),
-                            pod.getStatus().getContainerStatuses().stream()
-                                    .mapToInt(ContainerStatus::getRestartCount)
-                                    .sum()));
+                    .forEach(pod -> restarts.put(pod.getMetadata().getName(), Restarts.of(List.of(pod))));
         }
         return restarts;
     }

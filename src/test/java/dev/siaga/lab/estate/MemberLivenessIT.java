@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
+import dev.siaga.lab.Restarts;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.lab.maker.Maker;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -118,10 +118,8 @@ class MemberLivenessIT {
     }
 
     private static int restarts() {
-        return city.client().pods().inNamespace(Estate.NAMESPACE).list().getItems().stream()
-                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .mapToInt(ContainerStatus::getRestartCount)
-                .sum();
+        return Restarts.of(
+                city.client().pods().inNamespace(Estate.NAMESPACE).list().getItems());
     }
 
     private static boolean accepts(DatabaseMember member) {

@@ -18,8 +18,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -195,9 +193,9 @@ class NoMoveIT extends FaultScenario {
                     spec:
                       title: An API server is down
                       severity: SEV4
-                      declared: {by: platform, at: "%s"}
+                      declared: %s
                       affected: {cities: [%s]}
-                    """.formatted(Estate.NAMESPACE, Instant.now().truncatedTo(ChronoUnit.SECONDS), old()))
+                    """.formatted(Estate.NAMESPACE, OnCall.stamp("platform"), old()))
                     .create();
             awaitNothingMovesFor(Duration.ofSeconds(20));
             running().until("a new Incident to be seen", RTO, () -> news.get().getStatus() != null);
