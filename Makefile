@@ -43,6 +43,15 @@ SIMULATE = "$(JDK)/bin/java" --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
 	  $(if $(filter 1,$(SEEDS)),-XX:TieredStopAtLevel=1) \
 	  -cp "target/test-classes:target/classes:$$(cat target/test.classpath)" dev.siaga.simulation.SimulateMain
 
+HEAP = 256m
+IN_SANDBOX = tools/sandbox/run "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx$(HEAP) --enable-native-access=ALL-UNNAMED \
+	  -Djava.util.logging.manager=org.jboss.logmanager.LogManager \
+	  -cp "$(CURDIR)/target/test-classes:$(CURDIR)/target/classes:$$(cat target/test.classpath)"
+
+target/test.classpath: pom.xml
+	@mkdir -p target
+	$(MVN) -q dependency:build-classpath -Dmdep.outputFile=$@ -DincludeScope=test
+
 .PHONY: bundle
 bundle: jdk target/test.classpath ## Generate bundle/, for the Operator Lifecycle Manager, from config/ and crds/, and validate it
 	@$(MVN) -q test-compile
@@ -185,146 +194,4 @@ rights: jdk target/test.classpath
 crds-fresh:
 	@diff -ru -x kustomization.yaml crds target/crds || { echo "crds/ is stale: run 'make crds' and commit." >&2; exit 1; }
 
-##@ Lab
-RUN ?= run/lab
-IMAGES ?= $(RUN)/images.json
-
-target/test.classpath: pom.xml
-	@mkdir -p target
-	$(MVN) -q dependency:build-classpath -Dmdep.outputFile=$@ -DincludeScope=test
-
-HEAP = 256m
-IN_SANDBOX = tools/sandbox/run "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx$(HEAP) --enable-native-access=ALL-UNNAMED \
-	  -Djava.util.logging.manager=org.jboss.logmanager.LogManager \
-	  -cp "$(CURDIR)/target/test-classes:$(CURDIR)/target/classes:$$(cat target/test.classpath)"
-
-# Compiled again only after a change, so that a try is up within a minute.
-TRY = target/test-classes/dev/siaga/lab/tryout/TryMain.class
-$(TRY): target/quarkus-app/quarkus-run.jar $(shell find src/lab src/make src/test/java -name '*.java')
-	@$(MVN) -q test-compile
-	@touch $@
-
-.PHONY: try
-try: jdk target/test.classpath $(TRY) ## Try manifests in one city: FILE=my.yaml says whether they are right, and who would be told of what; without FILE the city stays until Ctrl-C
-	@tools/install >/dev/null
-	@$(IN_SANDBOX) dev.siaga.lab.tryout.TryMain $(RUN) "$$FILE"
-
-.PHONY: demo
-demo: jdk target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; MAKER=zalando or percona: databases that their operators make)
-	@tools/install $(MAKER) >/dev/null
-	@$(MVN) -q package -DskipTests
-	@$(IN_SANDBOX) dev.siaga.lab.estate.DemoMain $(RUN) $(if $(KEEP),keep) $(MAKER)
-
-.PHONY: fault
-fault: HEAP = 768m
-fault: jdk target/test.classpath ## One fault on three real cities, by itself: NAME=power-cut; without a name lists all
-	@$(MVN) -q $(if $(NAME),package -DskipTests,test-compile)
-	@$(JAVA_OF_TESTS) dev.siaga.lab.estate.FaultMain $(if $(NAME),find "$(NAME)")
-	$(if $(NAME),@tools/install $(if $(filter traced-%,$(NAME)),tracing) $(if $(filter zalando-%,$(NAME)),zalando) >/dev/null)
-	$(if $(NAME),@$(IN_SANDBOX) dev.siaga.lab.estate.FaultMain play "$(NAME)")
-
-# The tests of Patroni start Quarkus, which looks for Maven's settings in Maven's own folder.
-PATRONI_FACTS = $(IN_SANDBOX) -Dmaven.home="$$(mvn -v | sed -n 's/^Maven home: //p')" dev.siaga.lab.FactsMain patroni-$(1) dev.siaga.adapter.patroni.PatroniFactsIT dev.siaga.adapter.patroni.SlowStartFactsIT
-OLDER_PATRONI = 4.0.11
-
-.PHONY: facts
-facts: HEAP = 1g
-facts: jdk target/test.classpath target/quarkus-app/quarkus-run.jar ## What Siaga takes for granted of etcd and Patroni, tried on real ones: etcd 3.5 (tools/etcd35/go.mod) and 3.6, Patroni 4.1 and 4.0
-	@tools/install >/dev/null
-	@tools/install patroni-$(OLDER_PATRONI) >/dev/null
-	@$(MVN) -q test-compile
-	@ETCD_FOLDER="$$(tools/etcd35/install)" && export ETCD_FOLDER && $(IN_SANDBOX) dev.siaga.lab.FactsMain etcd-3.5 dev.siaga.adapter.etcd.EtcdFactsIT
-	@$(IN_SANDBOX) dev.siaga.lab.FactsMain etcd-3.6 dev.siaga.adapter.etcd.EtcdFactsIT
-	@PATRONI= $(call PATRONI_FACTS,4.1)
-	@PATRONI=$(OLDER_PATRONI) $(call PATRONI_FACTS,4.0)
-
-.PHONY: demo-incident
-demo-incident: jdk target/test.classpath ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)
-	@tools/install >/dev/null
-	@$(MVN) -q package -DskipTests
-	@$(IN_SANDBOX) dev.siaga.lab.estate.IncidentDemoMain $(RUN) $(if $(KEEP),keep)
-
-.PHONY: demo-scenarios
-demo-scenarios: jdk target/test.classpath ## The six scenarios of the design, judged by writers, readers and customers in every city (KEEP=1 leaves the cities running)
-	@tools/install >/dev/null
-	@$(MVN) -q package -DskipTests
-	@$(IN_SANDBOX) dev.siaga.lab.estate.ScenariosDemoMain $(RUN) $(if $(KEEP),keep)
-
-# What is measured starts as the image does: from a cache of all that an operator loads.
-CACHED = test -n "$(SIAGA_NATIVE)" || test target/operator.aot -nt target/quarkus-app/quarkus-run.jar || $(IN_SANDBOX) dev.siaga.lab.FactsMain operator-cache dev.siaga.incident.OperatorCacheIT
-
-RUNS ?= 3
-.PHONY: bench-failover
-bench-failover: jdk target/test.classpath ## Every fault on Siaga and on one Patroni cluster stretched over the same cities, RUNS= rounds, SCENARIO= for some (docs/performance.md)
-	@tools/install >/dev/null
-	@$(MVN) -q package -DskipTests
-	@$(CACHED)
-	@$(IN_SANDBOX) dev.siaga.lab.estate.BenchMain $(RUN) $(RUNS) $(SCENARIO)
-
-SLOS ?= 1000
-.PHONY: bench-slo
-bench-slo: jdk target/test.classpath ## SLOS= ServiceSLOs on one operator: what they cost, and how soon a crossing is an Incident (docs/performance.md)
-	@tools/install >/dev/null
-	@$(MVN) -q package -DskipTests
-	@$(IN_SANDBOX) dev.siaga.lab.slo.SloBenchMain $(RUN) $(SLOS)
-
-ROUNDS ?= 7
-.PHONY: bench-start
-bench-start: $(if $(SIAGA_NATIVE),native-image,image) ## How soon the image's operator is ready, and its memory, ROUNDS= times: with the AOT cache and without, or the executable SIAGA_NATIVE= (docs/performance.md)
-	@tools/install >/dev/null
-	@$(IN_SANDBOX) dev.siaga.image.StartBenchMain $(RUN) target/image/siaga$(if $(SIAGA_NATIVE),-native).tar $(ROUNDS)
-
-ESTATES ?= 1000
-STANDBY ?= 0
-.PHONY: bench-scale
-bench-scale: jdk target/test.classpath ## ESTATES= estates on one operator, STANDBY= of them with their primary elsewhere: how evenly permits are renewed, and what that costs (docs/performance.md)
-	@tools/install kwok >/dev/null
-	@$(MVN) -q package -DskipTests
-	@$(CACHED)
-	@$(IN_SANDBOX) dev.siaga.lab.scale.ScaleBenchMain $(RUN) $(ESTATES) $(STANDBY)
-
-SEEDS ?= 1000
-FIRST ?= 1
-CITIES ?= 3
-THREADS ?= 2
-.PHONY: simulate
-simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=3 or 5 (SEEDS=1 tells one; MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
-	@$(MVN) -q test-compile
-	@$(SIMULATE) $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)"
-
-MINUTES ?= 30
-SEED ?= 1
-CHAOS ?= run/lab/chaos
-SOAK ?= run/lab/soak
-# FIRST has a default of its own for simulate.
-CHAOS_FIRST = $(if $(filter command environment,$(firstword $(origin FIRST))),$(FIRST),next)
-.PHONY: chaos
-chaos: HEAP = 768m
-chaos: jdk target/test.classpath ## Random faults on three real cities for MINUTES=, from SEED=, under clients; goes on where CHAOS= left off (FIRST=k EPISODES=1 plays one again; docs/testing.md)
-	@tools/install >/dev/null
-	@$(MVN) -q package -DskipTests
-	@$(IN_SANDBOX) dev.siaga.lab.chaos.ChaosMain $(CHAOS) $(MINUTES) $(SEED) $(CHAOS_FIRST) $(or $(EPISODES),all)
-
-.PHONY: soak
-soak: HEAP = 768m
-soak: MINUTES = 240
-soak: jdk target/test.classpath ## MINUTES= (four hours) of three cities in which nothing goes wrong: memory, threads, sockets and writes must stay flat (docs/testing.md)
-	@tools/install >/dev/null
-	@$(MVN) -q package -DskipTests
-	@$(IN_SANDBOX) dev.siaga.lab.soak.SoakMain $(SOAK) $(MINUTES)
-
-.PHONY: lab-up
-lab-up: jdk target/test.classpath ## Start three empty cities and stay until Ctrl-C (IMAGES= what image names stand for, RUN= where its files go)
-	@tools/install >/dev/null
-	$(MVN) -q test-compile
-	@mkdir -p $(RUN); test -e $(IMAGES) || echo '{}' >$(IMAGES)
-	@tools/sandbox/run "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djava.util.logging.manager=org.jboss.logmanager.LogManager \
-	  -cp target/test-classes:target/classes:$$(cat target/test.classpath) dev.siaga.lab.LabMain up $(RUN) $(IMAGES)
-
-.PHONY: lab
-lab: jdk ## Speak to a running lab: make lab VERB="power-cut jakarta"; VERB=help lists the verbs
-	@"$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -cp target/test-classes dev.siaga.lab.LabMain do $(RUN) $(or $(VERB),status)
-
-.PHONY: lab-shell
-lab-shell: ## A shell inside a running lab, with kubectl and a context per city
-	@tools/lab-shell -r $(RUN)
+include tools/lab.mk

@@ -39,10 +39,9 @@ class DocumentsTest {
 
     @Test
     void every_make_target_that_is_named_exists() throws IOException {
-        Set<String> targets = TARGET.matcher(Files.readString(Path.of("Makefile")))
-                .results()
-                .map(found -> found.group(1))
-                .collect(toSet());
+        String rules = Files.readString(Path.of("Makefile")) + Files.readString(Path.of("tools", "lab.mk"));
+        Set<String> targets =
+                TARGET.matcher(rules).results().map(found -> found.group(1)).collect(toSet());
         List<String> unknown = Page.all().stream()
                 .flatMap(page -> targets(page)
                         .filter(name -> !targets.contains(name))
