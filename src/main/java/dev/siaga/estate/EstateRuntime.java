@@ -133,7 +133,7 @@ public final class EstateRuntime {
     }
 
     public synchronized void observed(Evidence looked) {
-        lastReign.seen(looked, permit());
+        lastReign.seen(looked, permit(), clock.nanoTime());
         downtime.seen(looked, clock.now());
         seen.seen(lastReign.lackingPrimary(looked, permit(), clock.now()));
         streams.seen(looked, estate().cities().size(), estate().timing().fenceGrace(looked));

@@ -4,6 +4,7 @@ import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.LastPrimary;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +13,10 @@ import java.util.Set;
 public final class LastReign {
     private record Reign(long epoch, LastPrimary primary) {}
 
+    private record Began(long epoch, long nanos) {}
+
     private volatile Reign served = new Reign(0, new LastPrimary("", 0));
+    private volatile Optional<Began> began = Optional.empty();
     private volatile long balked;
     private volatile Optional<String> reached = Optional.empty();
     private final PromotionSight promotions = new PromotionSight();
@@ -26,7 +30,18 @@ public final class LastReign {
         return answers;
     }
 
-    void seen(Evidence evidence, Permit permit) {
+    /** For how long each look under this epoch's permit has shown a primary. Zero unless the last one did. */
+    public Duration servedFor(long epoch, long nanos) {
+        return began.filter(first -> first.epoch() == epoch)
+                .map(first -> Duration.ofNanos(nanos - first.nanos()))
+                .orElse(Duration.ZERO);
+    }
+
+    void seen(Evidence evidence, Permit permit, long nanos) {
+        began = began.filter(first -> first.epoch() == permit.epoch())
+                .or(() -> Optional.of(new Began(permit.epoch(), nanos)))
+                .filter(_ -> permit instanceof Permit.Primary
+                        && evidence.running(Member.Role.PRIMARY).isPresent());
         if (permit instanceof Permit.Primary) {
             evidence.running(Member.Role.PRIMARY)
                     .map(m -> new LastPrimary(m.name(), m.timeline(), evidence.standsBy()))

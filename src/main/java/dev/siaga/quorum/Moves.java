@@ -123,18 +123,16 @@ public class Moves {
         EstateKey key = estate.key();
         Operation.Put beacon =
                 QuorumWrites.beacon(estate, estate.report(estate.clock().now()), session.get());
+        // When many estates move, this one's turn can come a minute after its primary.
+        Instant firstSeen = estate.clock()
+                .now()
+                .minus(estate.lastReign().servedFor(epoch, estate.clock().nanoTime()));
         Compare holding = new Compare.ValueIs(key.holderKey(), QuorumDocuments.holder(estate.self(), epoch));
         return stored(estate, epoch)
                 .filter(at -> at.move().completedAt() == null)
                 .filter(at -> etcd.applied(
                         Txn.when(holding, at.unchanged(key))
-                                .then(
-                                        put(
-                                                estate,
-                                                at.move()
-                                                        .completed(
-                                                                estate.clock().now())),
-                                        beacon),
+                                .then(put(estate, at.move().completed(firstSeen)), beacon),
                         estate.patience()))
                 .isPresent();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.siaga.rules.failover.LastPrimary;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,17 @@ class LastReignTest {
         assertEquals(Optional.of(new LastPrimary("a", 1, false)), reign.primary(PERMIT));
     }
 
+    @Test
+    void a_primary_that_goes_on_under_another_epoch_serves_that_one_from_then_on() {
+        var look = GivenEstate.look(NOON, false, GivenEstate.runs(Member.Role.PRIMARY));
+        reign.seen(look, PERMIT, 10);
+        assertEquals(Duration.ZERO, reign.servedFor(5, 20));
+
+        reign.seen(look, new Permit.Primary(5, NOON.plusSeconds(9)), 30);
+        assertEquals(Duration.ofNanos(7), reign.servedFor(5, 37));
+    }
+
     private void sees(boolean standby, Member member) {
-        reign.seen(GivenEstate.look(NOON, standby, member), PERMIT);
+        reign.seen(GivenEstate.look(NOON, standby, member), PERMIT, 0);
     }
 }

@@ -22,11 +22,14 @@ import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.QuorumDocuments.MoveDocument;
 import dev.siaga.rules.failover.Divergence;
 import dev.siaga.rules.failover.Loss;
 import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.Member.Role;
 import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.Permit;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -224,6 +227,24 @@ class MovesTest {
         moves().diverged(heard(Map.of("moves/4", own, "moves/5", later)), 5, counted(7, 7));
 
         assertEquals(Set.of(KEY.moveKey(4)), written(sent.getFirst()));
+    }
+
+    @Test
+    void aMoveEndedWhenItsPrimaryWasFirstSeenToStayHoweverLateThatIsWritten() {
+        var clock = new TurnedClock();
+        EstateRuntime estate = GivenEstate.at(clock);
+        GivenEstate.hears(estate, Map.of("moves/4", MOVE));
+        Instant won = clock.now();
+        estate.permitSeen(new Permit.Primary(4, won.plusSeconds(100)));
+        for (Role role : List.of(Role.PRIMARY, Role.REPLICA, Role.PRIMARY, Role.PRIMARY)) {
+            estate.observed(GivenEstate.look(clock.now(), false, GivenEstate.runs(role)));
+            clock.passes(Duration.ofSeconds(10));
+        }
+
+        moves().complete(estate, 4);
+
+        MoveDocument told = written((Operation.Put) sent.getFirst().then().getFirst());
+        assertEquals(won.plusSeconds(20).toString(), told.completedAt());
     }
 
     private static Divergence counted(long atLeast, long atMost) {

@@ -62,6 +62,7 @@ final class MoveCourse {
     private Optional<Instant> vacant = Optional.empty();
     private Optional<Led> led = Optional.empty();
     private Optional<Long> settled = Optional.empty();
+    private Instant stageChangedAt = Instant.MIN;
     private boolean trafficTold;
 
     MoveCourse(City self) {
@@ -110,6 +111,7 @@ final class MoveCourse {
         vacant = vacant.or(sight::vacant);
         Optional<Stage> before = underway.map(Leg::stage);
         if (!before.equals(sight.stage())) {
+            stageChangedAt = sight.now();
             underway.ifPresent(leg -> legs.add(new Leg(leg.stage(), leg.from(), sight.now())));
             underway = sight.stage().map(stage -> new Leg(stage, sight.now(), sight.now()));
         }
@@ -144,7 +146,9 @@ final class MoveCourse {
         Optional<String> incident = context.incident(move);
         boolean named = !context.expectsIncident(move) || incident.isPresent();
         boolean leads = led.filter(l -> l.to().equals(self)).isPresent();
-        boolean late = sight.now().isAfter(completed.plus(FOR_A_NAME));
+        // Among many estates the last stage ends long after the first write, and the Incident opens only then.
+        boolean late =
+                Stream.of(completed, stageChangedAt).allMatch(at -> sight.now().isAfter(at.plus(FOR_A_NAME)));
         if (sight.stage().isPresent() || !(leads && named) && !late) {
             return List.of();
         }

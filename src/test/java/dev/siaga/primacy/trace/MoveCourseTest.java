@@ -149,6 +149,21 @@ class MoveCourseTest {
         assertEquals(List.of("promote 15.0-17.0", "traffic 17.0-17.1", "failover 0.0-17.1"), spans());
     }
 
+    @Test
+    void an_estate_whose_turn_comes_late_still_waits_for_its_incident() {
+        incident = Optional.empty();
+        MoveCourse course = new MoveCourse(BANDUNG);
+        see(course, 1, null, BEFORE);
+        see(course, 15, Stage.PROMOTE, open("HolderLost"), BEFORE);
+        course.led(BANDUNG, at(17.1));
+        see(course, 70, null, ended(), BEFORE);
+        assertEquals(1, told.size());
+
+        incident = Optional.of("failover-orders-5-1");
+        see(course, 71, null, ended(), BEFORE);
+        assertEquals("failover 0.0-17.1", spans().getLast());
+    }
+
     private void takesOver(MoveCourse course) {
         see(course, -5, null, BEFORE);
         course.led(JAKARTA, at(-5));
