@@ -27,6 +27,7 @@ public final class PositionArrivals {
     private final LongSupplier nanoTime;
     private final ArrayDeque<Mark> marks = new ArrayDeque<>();
     private long epoch;
+    private long timeline;
 
     PositionArrivals(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -35,18 +36,32 @@ public final class PositionArrivals {
     /** The holder has renewed its record just now. Another holder's positions are compared with nothing of before. */
     synchronized void renewed(EpochRecord record) {
         long now = nanoTime.getAsLong();
-        if (record.epoch() != epoch
-                || !marks.isEmpty()
-                        && record.position().compareTo(marks.getLast().position()) < 0) {
+        boolean back =
+                !marks.isEmpty() && record.position().compareTo(marks.getLast().position()) < 0;
+        if (back && byOlderLook(record, now)) {
+            return;
+        }
+        if (back || record.epoch() != epoch) {
             marks.clear();
             epoch = record.epoch();
         }
+        timeline = record.timeline();
         boolean same = !marks.isEmpty() && marks.getLast().position().equals(record.position());
         long from = same ? marks.removeLast().from() : now;
         marks.addLast(new Mark(record.position(), from, now));
         while (marks.size() > MOST || now - marks.getFirst().until() > KEPT.toNanos()) {
             marks.removeFirst();
         }
+    }
+
+    /**
+     * The holder's replicas renew in turns, each by its own last look. So a position can come after a later one. No
+     * look that is older than a lease is told.
+     */
+    private boolean byOlderLook(EpochRecord record, long now) {
+        return record.epoch() == epoch
+                && record.timeline() == timeline
+                && now - marks.getLast().until() < record.lease().toNanos();
     }
 
     /** How old what somebody has is who has reached this position; empty while nothing is known of the primary. */

@@ -124,6 +124,36 @@ class PositionArrivalsTest {
         });
     }
 
+    @Test
+    void aReplicaThatRenewsByAnOlderLookTakesNothingAway() {
+        at(0, 1000);
+        at(20, 3000);
+        at(21, 2900);
+
+        assertEquals(OptionalDouble.of(100), arrivals.bytesPerSecond());
+        assertEquals(Optional.of(new Lsn(1000)), arrivals.knownFor(RECOVERY_POINT));
+        assertEquals(Optional.of(new Lag(Duration.ofSeconds(20), false)), arrivals.lag(new Lsn(2000)));
+    }
+
+    @Test
+    void aLogThatStaysShorterForALeaseIsAnotherOne() {
+        at(20, 3000);
+        at(23, 50);
+        at(26, 60);
+
+        assertEquals(Optional.of(new Lsn(60)), arrivals.knownFor(RECOVERY_POINT));
+    }
+
+    @Test
+    void soIsAShorterOneOfAnotherTimeline() {
+        at(20, 3000);
+        var last = record(1, 2900);
+        arrivals.renewed(
+                last.renewed(2, last.position(), last.floor(), last.fenceGrace(), last.lease(), last.lineage()));
+
+        assertEquals(Optional.of(last.position()), arrivals.knownFor(RECOVERY_POINT));
+    }
+
     private void at(int second, long position) {
         renew(second, position, 1);
     }
