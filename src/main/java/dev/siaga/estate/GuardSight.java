@@ -1,17 +1,22 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.rules.failover.Soundness;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What this replica last saw of an estate's guard, the admission policy and its binding: its fault with the remedy, and how old that sight is. */
 public final class GuardSight {
     private static final Duration FAULT_AGAIN = Duration.ofSeconds(1);
+    private static final Optional<String> UNCHECKED = Optional.of(Soundness.UNCHECKED);
+    private static final Optional<String> UNCHECKABLE = Optional.of(
+            "the admission policy and its binding can't be checked: see the policy's condition Applied in that city");
 
     private final OperatorClock clock;
-    private volatile Optional<String> fault =
-            Optional.of("the admission policy and its binding have not been checked yet");
+    private volatile Optional<String> fault = UNCHECKED;
+    private volatile OptionalLong firstTriedAt = OptionalLong.empty();
     private volatile boolean stood;
     private volatile Optional<String> kept = Optional.empty();
     private volatile boolean permitKept;
@@ -54,8 +59,13 @@ public final class GuardSight {
         checkedAt = clock.nanoTime();
     }
 
+    /** A first check that doesn't end is a fault, too: nobody is told of one that is only awaited. */
     public Optional<String> fault() {
-        return fault;
+        Optional<String> found = fault;
+        boolean overdue = found.equals(UNCHECKED)
+                && firstTriedAt.isPresent()
+                && clock.nanoTime() - firstTriedAt.getAsLong() >= FirstLook.AT_MOST.toNanos();
+        return overdue ? UNCHECKABLE : found;
     }
 
     /** Whether it was ever seen standing: what is missing then was removed. */
@@ -85,6 +95,9 @@ public final class GuardSight {
     }
 
     public void checking() {
+        if (firstTriedAt.isEmpty()) {
+            firstTriedAt = OptionalLong.of(clock.nanoTime());
+        }
         changed = false;
     }
 

@@ -11,10 +11,12 @@ import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readiness;
 import dev.siaga.rules.failover.ReadinessCourse;
+import dev.siaga.rules.failover.Soundness;
 import dev.siaga.rules.words.SiagaLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +93,20 @@ class FirstLookTest {
         clock.passes(Duration.ofSeconds(1));
         assertFalse(FirstLook.isAwaited(estate));
         assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
+    }
+
+    @Test
+    void nor_is_a_check_of_the_fence_that_fails_again_and_again() {
+        clock.passes(Duration.ofHours(1)); // a dry run has no fence
+        estate.guard().checking();
+        clock.passes(Duration.ofSeconds(14));
+        estate.guard().checking();
+        assertEquals(Optional.of(Soundness.UNCHECKED), estate.guard().fault());
+
+        clock.passes(Duration.ofSeconds(1));
+        assertTrue(estate.guard().fault().orElseThrow().contains("can't be checked"));
+        estate.guard().seen(Optional.empty());
+        assertEquals(Optional.empty(), estate.guard().fault());
     }
 
     private SiagaLevel toldAfterNormal() {

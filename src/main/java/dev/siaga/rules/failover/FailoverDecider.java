@@ -67,6 +67,9 @@ public final class FailoverDecider {
                             Reason.SWITCHING,
                             "this city stands by under its own epoch: handing primacy over"));
         }
+        if (Soundness.unchecked(s.unsound())) {
+            return Unpromoted.AWAITS_CHECK;
+        }
         if (s.unsound().isPresent()) {
             return new Release(
                     h.epoch(),

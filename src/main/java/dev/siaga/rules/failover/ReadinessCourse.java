@@ -27,7 +27,18 @@ public record ReadinessCourse(Readiness told, Instant leftNormal, Optional<Insta
      * the start of an operator.
      */
     public ReadinessCourse seen(Snapshot s, Duration calmAfter) {
-        return s.quorum().untried() || PlannedPause.lasts(s) ? this : seen(Readiness.of(s), s.now(), calmAfter);
+        if (s.quorum().untried() || PlannedPause.lasts(s)) {
+            return this;
+        }
+        Readiness readiness = Readiness.of(s);
+        return readiness.level() == SiagaLevel.SIAGA_2 && awaitsCheck(s) ? this : seen(readiness, s.now(), calmAfter);
+    }
+
+    /** A new replica, in any city, speaks before it has checked its fence. */
+    private static boolean awaitsCheck(Snapshot s) {
+        return s.quorum() instanceof Quorum.Reachable q
+                && q.beacons().keySet().containsAll(s.estate().cities())
+                && q.beacons().values().stream().map(Beacon::unsound).anyMatch(Soundness::unchecked);
     }
 
     ReadinessCourse seen(Readiness readiness, Instant now, Duration calmAfter) {

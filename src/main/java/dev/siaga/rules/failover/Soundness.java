@@ -9,12 +9,20 @@ import java.util.regex.Pattern;
  * the lock, or stop later than the others count on, breaks it.
  */
 public final class Soundness {
+    /** What each replica says of a fence at first. Other cities know it by these words, so they must stay. */
+    public static final String UNCHECKED = "the admission policy and its binding have not been checked yet";
+
     /** Most members run it, and versions are judged several times a second. */
     private static final String OLDEST_SOUND = "4.1.";
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
     private Soundness() {}
+
+    /** Whether no fault was found, but the first check is still to come. */
+    static boolean unchecked(Optional<String> unsound) {
+        return unsound.filter(UNCHECKED::equals).isPresent();
+    }
 
     /**
      * Why the fence is unsound, with the remedy; empty when it is sound as far as Patroni's settings go.

@@ -1,5 +1,6 @@
 package dev.siaga.rules.failover;
 
+import dev.siaga.rules.failover.FailoverDecision.Hold;
 import dev.siaga.rules.failover.FailoverDecision.Promote;
 import dev.siaga.rules.failover.FailoverDecision.StepDown;
 import dev.siaga.rules.failover.Quorum.Holder;
@@ -9,10 +10,17 @@ import java.util.Optional;
 
 /** What a city does that holds primacy while its Patroni is still a standby cluster. */
 final class Unpromoted {
+    /** An operator that starts in the middle of a failover must not give the epoch back for that alone (I5). */
+    static final Hold AWAITS_CHECK =
+            new Hold(Reason.FENCE_UNSOUND, "this city's promotion waits: " + Soundness.UNCHECKED);
+
     private Unpromoted() {}
 
     static FailoverDecision decide(Snapshot s, Reachable q, Holder h, Optional<EpochRecord> record) {
         boolean readOnly = s.evidence().certainlyReadOnly();
+        if (readOnly && Soundness.unchecked(s.unsound())) {
+            return AWAITS_CHECK;
+        }
         if (readOnly && s.unsound().isPresent()) {
             return new StepDown(
                     h.epoch(),

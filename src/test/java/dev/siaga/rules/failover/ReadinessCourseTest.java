@@ -10,6 +10,7 @@ import dev.siaga.rules.words.SiagaLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReadinessCourseTest {
@@ -71,6 +72,45 @@ class ReadinessCourseTest {
         at(30, NORMAL);
         at(40, SIAGA_2);
         assertEquals(NOON.plusSeconds(40), course.leftNormal());
+    }
+
+    @Test
+    void the_upgrade_of_an_operator_is_no_news() {
+        assertEquals(NORMAL, told(saying(Soundness.UNCHECKED)));
+    }
+
+    @Test
+    void it_hides_no_lost_city_and_no_lost_primary() {
+        assertEquals(SIAGA_2, told(saying(Soundness.UNCHECKED).without(Given.SURABAYA)));
+        assertEquals(SIAGA_1, told(saying(Soundness.UNCHECKED).holderGone(Duration.ZERO)));
+    }
+
+    @Test
+    void nor_does_it_heal_a_fence() {
+        assertEquals(SIAGA_2, told(saying("failsafe_mode")));
+        assertEquals(SIAGA_2, told(saying(Soundness.UNCHECKED)));
+    }
+
+    private SiagaLevel told(Given estate) {
+        course = course.seen(estate.snapshot(), Duration.ZERO);
+        return course.told().level();
+    }
+
+    private static Given saying(String ofBandungsFence) {
+        return Given.in(Given.JAKARTA)
+                .beacon(new Beacon(
+                        Given.BANDUNG,
+                        Beacon.Role.STANDBY,
+                        2,
+                        2,
+                        Optional.of(Given.SYSTEM),
+                        1,
+                        new Lsn(1000),
+                        1,
+                        Given.GRACE,
+                        0,
+                        1,
+                        Optional.of(ofBandungsFence)));
     }
 
     private SiagaLevel at(int second, SiagaLevel level) {

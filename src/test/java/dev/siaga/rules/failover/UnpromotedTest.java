@@ -6,6 +6,7 @@ import static dev.siaga.rules.failover.Given.SURABAYA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.siaga.rules.failover.FailoverDecision.Hold;
 import dev.siaga.rules.failover.FailoverDecision.Promote;
 import dev.siaga.rules.failover.FailoverDecision.StepDown;
 import java.time.Duration;
@@ -43,6 +44,15 @@ class UnpromotedTest {
         var calledOff = new EpochRecord.Handover(JAKARTA, "move", Given.NOW.minusSeconds(1), false);
         Given restarted = won(LIMIT).record(Given.record(2, BANDUNG).handing(calledOff));
         assertInstanceOf(Promote.class, restarted.lastPrimary(Optional.empty()).decision());
+    }
+
+    @Test
+    void an_operator_that_starts_meanwhile_checks_the_fence_before_it_promotes_or_gives_up() {
+        Given withoutPermit = Given.in(BANDUNG).holder(BANDUNG, 2);
+
+        assertInstanceOf(Hold.class, withoutPermit.unsound(Soundness.UNCHECKED).decision());
+        assertInstanceOf(
+                Hold.class, won(Duration.ZERO).unsound(Soundness.UNCHECKED).decision());
     }
 
     private static Given won(Duration ago) {
