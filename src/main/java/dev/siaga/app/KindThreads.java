@@ -61,7 +61,7 @@ final class KindThreads extends AbstractExecutorService {
 
     private void take(Kind kind, Runnable turn) {
         if (crowded.getAsBoolean()) {
-            kind.turnstile().run(turn);
+            kind.turnstile().runInSteps(turn);
         } else {
             turn.run();
         }

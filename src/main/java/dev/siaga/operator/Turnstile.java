@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -20,10 +21,30 @@ public final class Turnstile {
     private static final Duration LONG = Duration.ofSeconds(2);
     private static final BooleanSupplier NEVER = () -> false;
 
-    private static final class Visit {
+    private static final ScopedValue<Visit> CURRENT = ScopedValue.newInstance();
+
+    private final class Visit {
         private final Thread thread = Thread.currentThread();
         private volatile boolean admitted;
         private long since;
+
+        void awaitPlace() {
+            // Who is interrupted doesn't wait: its work ends at its own first wait.
+            while (!admitted && !thread.isInterrupted()) {
+                LockSupport.parkNanos(Turnstile.this, toWait(this));
+            }
+        }
+
+        void stepAside(Duration time) {
+            leave(this);
+            try {
+                Thread.sleep(time);
+            } catch (InterruptedException _) {
+                thread.interrupt();
+            }
+            comeBack(this);
+            awaitPlace();
+        }
     }
 
     private final IntSupplier places;
@@ -85,21 +106,49 @@ public final class Turnstile {
         });
     }
 
+    /** The same for work of many steps, which may {@link #stepAside} between them. */
+    public void runInSteps(Runnable work) {
+        pass(visit -> {
+            ScopedValue.where(CURRENT, visit).run(work);
+            return true;
+        });
+    }
+
     public <T> T get(Supplier<T> work) {
+        return pass(_ -> work.get());
+    }
+
+    private <T> T pass(Function<Visit, T> work) {
         Visit visit = new Visit();
         try {
             arrive(visit);
-            // Who is interrupted doesn't wait: its work ends at its own first wait.
-            while (!visit.admitted && !visit.thread.isInterrupted()) {
-                LockSupport.parkNanos(this, toWait(visit));
-            }
+            visit.awaitPlace();
             if (givesWay) {
                 RightOfWay.OF_RENEWALS.give();
             }
-            return work.get();
+            return work.apply(visit);
         } finally {
             leave(visit);
         }
+    }
+
+    /**
+     * For work that asks again and again whether somebody else is done. Its place goes to the next for this time, and
+     * then it is first in line. Outside {@link #runInSteps} it goes on at once.
+     *
+     * @return whether it has waited
+     */
+    public static boolean stepAside(Duration time) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().stepAside(time);
+        }
+        return CURRENT.isBound();
+    }
+
+    private synchronized void comeBack(Visit visit) {
+        visit.admitted = false;
+        waiting.addFirst(visit);
+        admit();
     }
 
     private synchronized void arrive(Visit visit) {

@@ -5,17 +5,27 @@ import dev.siaga.city.PatroniNotes;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.StreamSight;
+import dev.siaga.operator.Turnstile;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Member;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Has a standby city receive nothing any more, and makes certain of that, or of whom commits wait for. */
 record StreamEnd(PatroniChanges changes, PatroniNotes notes) {
     /** How often the lock is read for a loop of Patroni before the next decision. */
     private static final int LOOKS = 50;
 
+    /**
+     * Among many estates, the pauses between those reads. Patroni waits a second after each change, and its loop may
+     * take seconds more: other estates move meanwhile. The next decision comes when these have passed.
+     */
+    private static final List<Duration> PAUSES = IntStream.of(50, 100, 200, 400, 400, 400, 800, 800, 800, 800)
+            .mapToObj(Duration::ofMillis)
+            .toList();
     /** Two of Patroni's loops that wait for somebody who doesn't answer. */
     private static final Duration BEFORE = Duration.ofSeconds(6);
 
@@ -66,7 +76,8 @@ record StreamEnd(PatroniChanges changes, PatroniNotes notes) {
     /** Has Patroni make one loop after the other, until enough are counted. */
     private Optional<String> loops(EstateRuntime estate, String leader, Function<Object, StreamSight.Loops> count) {
         Optional<String> refusal = Optional.empty();
-        for (int look = 0; look < LOOKS && refusal.isEmpty(); look++) {
+        int pauses = 0;
+        for (int look = 0; look < LOOKS && pauses < PAUSES.size() && refusal.isEmpty(); look++) {
             Optional<Object> lock = notes.lock(estate.local());
             if (lock.isEmpty()) {
                 return Optional.of("Patroni's lock can't be read");
@@ -75,7 +86,13 @@ record StreamEnd(PatroniChanges changes, PatroniNotes notes) {
             if (loops.enough()) {
                 return Optional.empty();
             }
-            refusal = loops.another() ? changes.wake(estate, leader) : Optional.empty();
+            if (loops.another()) {
+                refusal = changes.wake(estate, leader);
+                pauses = 0;
+            }
+            if (refusal.isEmpty() && Turnstile.stepAside(PAUSES.get(pauses))) {
+                pauses++;
+            }
         }
         return refusal;
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -129,5 +130,23 @@ class TurnstileTest {
         braked.set(false);
 
         await().until(() -> passed.equals(List.of(0, 1)));
+    }
+
+    @Test
+    void who_has_stepped_aside_waits_for_a_place_again_but_before_all_others() {
+        var turnstile = new Turnstile(1, FOR_EVER);
+        var aside = new CompletableFuture<Void>();
+        Thread first = Thread.startVirtualThread(() -> turnstile.runInSteps(() -> {
+            come(turnstile, 2);
+            aside.complete(null);
+            Turnstile.stepAside(Duration.ofMillis(1));
+            passed.add(-1);
+        }));
+        aside.join();
+        await().until(() -> turnstile.equals(LockSupport.getBlocker(first)) && passed.equals(List.of(0)));
+
+        ends.getFirst().complete(null);
+
+        await().until(() -> passed.equals(List.of(0, -1, 1)));
     }
 }
