@@ -28,7 +28,7 @@ class MemberAddresses implements Guarded {
     private record Known(Map<InetAddress, Integer> ports, long at) {}
 
     private final Supplier<Stream<Members>> estates;
-    private volatile Optional<Known> known = Optional.empty();
+    private Optional<Known> known = Optional.empty();
 
     @Inject
     MemberAddresses(EstateRegistry estates, PatroniMembers members) {
@@ -51,8 +51,8 @@ class MemberAddresses implements Guarded {
                 : Optional.empty();
     }
 
-    /** Many services are measured every few seconds: the Pods aren't gone through for each question. */
-    private Map<InetAddress, Integer> ports() {
+    /** Many services are measured every few seconds: the Pods aren't gone through for each question, nor by all who ask at once. */
+    private synchronized Map<InetAddress, Integer> ports() {
         long now = System.nanoTime();
         Known last = known.filter(found -> now - found.at() < FOR).orElseGet(() -> new Known(look(), now));
         known = Optional.of(last);

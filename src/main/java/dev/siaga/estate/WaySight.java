@@ -21,10 +21,14 @@ public final class WaySight {
 
     /**
      * @param askedAt when the last question was begun
-     * @param there whether that one was answered
+     * @param missed how many in a row were not answered, up to that one
      * @param answers how long the last answers took, the newest first
      */
-    private record Way(long askedAt, boolean there, List<Duration> answers) {}
+    private record Way(long askedAt, long missed, List<Duration> answers) {
+        boolean there() {
+            return missed == 0;
+        }
+    }
 
     private final Map<City, Way> ways = new ConcurrentHashMap<>();
     private final Map<City, Estate.Upstream> addresses = new ConcurrentHashMap<>();
@@ -36,7 +40,8 @@ public final class WaySight {
             List<Duration> answers = Stream.concat(roundTrip.stream(), earlier.stream())
                     .limit(LAST)
                     .toList();
-            return new Way(askedAt, roundTrip.isPresent(), answers);
+            long missed = before == null ? 0 : before.missed();
+            return new Way(askedAt, roundTrip.isPresent() ? 0 : missed + 1, answers);
         });
     }
 
@@ -57,6 +62,12 @@ public final class WaySight {
     /** Whether the last question was answered. */
     public boolean there(City city) {
         return Optional.ofNullable(ways.get(city)).filter(Way::there).isPresent();
+    }
+
+    /** Whether it has missed too many questions in a row for a lost packet or a slow moment. */
+    public boolean staysAway(City city) {
+        Way way = ways.get(city);
+        return way != null && way.missed() >= LAST;
     }
 
     /** The median of the last answers. */

@@ -3,6 +3,7 @@ package dev.siaga.primacy;
 import dev.siaga.city.CityObserver;
 import dev.siaga.city.WayWatcher;
 import dev.siaga.city.WriteTrial;
+import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
@@ -106,7 +107,7 @@ public class PrimacyLoops {
                 new Loop("quorum-glimpse", TURN, reader::glimpse).start(),
                 new Loop("keeper", TURN, () -> rounds.turn(estates.all())).start(),
                 new Loop("news", NEWS_EVERY, news::look).start(),
-                new Loop("ways", TURN, () -> estates.all().forEach(ways::look)).start());
+                new Loop("ways", TURN, this::askOtherCities).start());
         LOG.infof("city=%s keeping primacy", estates.self());
     }
 
@@ -133,6 +134,11 @@ public class PrimacyLoops {
         whereDue(estate -> estate.looks().lookDue(pace.of(estate)) && !rests(estate), looking, this::look);
         whereDue(trial::due, trying, estate -> guarded(estate, "asking whether Patroni takes changes", trial::attempt));
         whereDue(guard::dueWithAll, guarding, estate -> guarded(estate, "looking at the fence", guard::check));
+    }
+
+    private void askOtherCities() {
+        Crowd crowd = estates.crowd();
+        estates.all().forEach(estate -> ways.look(estate, crowd));
     }
 
     private void whereDue(Predicate<EstateRuntime> due, Chores<EstateKey> chores, Consumer<EstateRuntime> work) {

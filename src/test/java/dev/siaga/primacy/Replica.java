@@ -11,6 +11,7 @@ import dev.siaga.city.Recloning;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.city.WayWatcher;
 import dev.siaga.estate.CitySight;
+import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
 import dev.siaga.estate.EstateRuntime;
@@ -195,7 +196,7 @@ public final class Replica {
 
     /** Asks whom it is time to ask for the ways between the cities. */
     public void measure() {
-        ways.look(runtime);
+        ways.look(runtime, new Crowd(1));
     }
 
     public void look() {
