@@ -5,6 +5,7 @@ import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.FirstLook;
+import dev.siaga.estate.Rush;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusals;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A city's state is read from what the estate's runtime knows, and written when it says something new; what must not fail together in the own city is kept apart. */
 @Singleton
@@ -38,6 +40,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
     private final ServiceRouting routing;
     private final CityMetrics metrics;
     private final CostMetrics costs;
+    private final Rush rush;
 
     CityClusterReconciler(
             EstateRegistry estates,
@@ -45,6 +48,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
             ServiceRouting routing,
             CityMetrics metrics,
             CostMetrics costs,
+            Rush rush,
             Refusals refusals,
             AppliedCondition applied) {
         super(
@@ -57,6 +61,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
         this.routing = routing;
         this.metrics = metrics;
         this.costs = costs;
+        this.rush = rush;
     }
 
     @Override
@@ -92,7 +97,19 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     protected boolean worthWriting(CityClusterStatus before, CityClusterStatus now) {
-        return CityStatusFactory.worthWriting(before, now, estates.crowd());
+        return !(rush.lasts() && mayWait(before, now)) && CityStatusFactory.worthWriting(before, now, estates.crowd());
+    }
+
+    /** The next turn, or the next replica, learns of evictions and routes from the status. */
+    static boolean mayWait(CityClusterStatus before, CityClusterStatus now) {
+        return before != null && apart(before) && apart(now) && routes(before).equals(routes(now));
+    }
+
+    private static List<CityClusterStatus.Service> routes(CityClusterStatus status) {
+        return Stream.ofNullable(status.services())
+                .flatMap(List::stream)
+                .filter(service -> service.route() != null)
+                .toList();
     }
 
     private CityClusterStatus unlisted(CityCluster city) {

@@ -5,6 +5,7 @@ import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.Rush;
 import dev.siaga.operator.Lead;
 import dev.siaga.rules.failover.AtRest;
 import dev.siaga.rules.failover.Beacon;
@@ -49,6 +50,7 @@ class EstateNews {
             Estate manifests,
             String action,
             Reason reason,
+            boolean rushes,
             boolean awaitsAnother,
             boolean awaitsLook,
             Readiness readiness,
@@ -68,6 +70,7 @@ class EstateNews {
                     s.estate(),
                     decision.action(),
                     decision.reason(),
+                    Rush.counts(decision),
                     s.awaitsAnother(decision),
                     !decision.settled() && estate.looks().onlyGlanced(),
                     Readiness.of(s),
@@ -99,6 +102,7 @@ class EstateNews {
     private final EstateRegistry estates;
     private final Lead lead;
     private final PrimacyMetrics metrics;
+    private final Rush rush;
     private final SimpleInboundEventSource<FailoverPolicy> events = new SimpleInboundEventSource<>("news");
     private final Map<EstateKey, Seen> seen = new ConcurrentHashMap<>();
     /** When those that rest or wait among many were judged last. */
@@ -109,10 +113,11 @@ class EstateNews {
     private volatile long busy;
     private volatile Consumer<EstateRuntime> atOnce = _ -> {};
 
-    EstateNews(EstateRegistry estates, Lead lead, PrimacyMetrics metrics) {
+    EstateNews(EstateRegistry estates, Lead lead, PrimacyMetrics metrics, Rush rush) {
         this.estates = estates;
         this.lead = lead;
         this.metrics = metrics;
+        this.rush = rush;
     }
 
     /** @param atOnce is told of each estate with news, before its turn comes. It must not wait */
@@ -145,6 +150,7 @@ class EstateNews {
                     .filter(estate -> estate.looks().presses() || estate.looks().awaitsAnother())
                     .count();
             (all ? estates.all() : pressing()).forEach(this::look);
+            rush.seen(crowd, seen.values().stream().filter(Seen::rushes).count());
             if (seen.keySet().removeIf(key -> estates.find(key).isEmpty())) {
                 judgedAt.keySet().retainAll(seen.keySet());
             }

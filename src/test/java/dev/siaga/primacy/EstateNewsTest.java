@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
+import dev.siaga.estate.Rush;
 import dev.siaga.operator.Lead;
+import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Followers;
 import dev.siaga.rules.failover.Lsn;
@@ -29,7 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class EstateNewsTest {
-    private final EstateNews news = new EstateNews(null, new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()));
+    private final EstateNews news = new EstateNews(
+            null, new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()), new Rush(OperatorClock.SYSTEM));
     private final EstateRuntime estate = GivenEstate.heard(Map.of());
 
     @BeforeEach

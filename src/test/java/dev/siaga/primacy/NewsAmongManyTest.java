@@ -13,6 +13,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
+import dev.siaga.estate.Rush;
 import dev.siaga.operator.Lead;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Member;
@@ -53,8 +54,11 @@ class NewsAmongManyTest {
             all.put(key, GivenEstate.of(key, JAKARTA, clock));
         }
         sees(Member.Role.PRIMARY);
-        var news =
-                new EstateNews(new GivenEstates(all, clock), new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()));
+        var news = new EstateNews(
+                new GivenEstates(all, clock),
+                new Lead(),
+                new PrimacyMetrics(new SimpleMeterRegistry()),
+                new Rush(clock));
         var events = news.events(toldAtOnce::add);
         events.setEventHandler(_ -> {});
         events.start();
