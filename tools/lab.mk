@@ -81,12 +81,13 @@ bench-start: $(if $(SIAGA_NATIVE),native-image,image) ## How soon the image's op
 
 ESTATES ?= 1000
 STANDBY ?= 0
+REPLICATION ?= Asynchronous
 .PHONY: bench-scale
-bench-scale: jdk target/test.classpath ## ESTATES= estates on one operator, STANDBY= of them with their primary elsewhere: how evenly permits are renewed, and what that costs (docs/performance.md)
+bench-scale: jdk target/test.classpath ## ESTATES= estates on one operator, STANDBY= of them with their primary elsewhere, also with REPLICATION=Synchronous: how evenly permits are renewed, and what that costs (docs/performance.md)
 	@tools/install kwok >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(CACHED)
-	@$(IN_SANDBOX) dev.siaga.lab.scale.ScaleBenchMain $(RUN) $(ESTATES) $(STANDBY)
+	@$(IN_SANDBOX) dev.siaga.lab.scale.ScaleBenchMain $(RUN) $(ESTATES) $(STANDBY) "$(REPLICATION)"
 
 SEEDS ?= 1000
 FIRST ?= 1

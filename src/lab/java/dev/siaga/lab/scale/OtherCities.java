@@ -29,9 +29,18 @@ final class OtherCities implements AutoCloseable {
     private static final int LEASE_SECONDS = 15;
     private static final int RENEW_SECONDS = 3;
 
+    private static final String BEACON = """
+            {%s,"role":"%s","members":2,"healthy":2,"permitEpoch":%3$d,"fencedEpoch":0,"highestEpoch":%3$d,
+             "leader":"%4$s","seal":%5$s,"watch":{"streaming":%6$s}}""";
+    private static final String RECEIPTS = """
+            {"waits":true,"members":{"jakarta":["orders-db-0"],"bandung":["%s"],"surabaya":["%s"]}}""".formatted(leader("bandung"), leader("surabaya"));
+    /** Surabaya has its answer ready before Jakarta asks: so only Jakarta's operator is measured. */
+    private static final String SEAL = """
+            {"epoch":1,"suspicion":1,"has":["%s"]}""".formatted(leader("surabaya"));
+
     private final QuorumAccess quorum;
     private final List<String> members;
-    private final List<ScaleEstate> estates;
+    private final Map<ScaleEstate, ImitatedCluster> estates;
     private final SimulatedPatroni patroni;
     private final Progress progress;
     private final Map<String, Future<?>> renewing = new HashMap<>();
@@ -41,11 +50,12 @@ final class OtherCities implements AutoCloseable {
 
     /**
      * @param members of these two cities at the quorum, in the order of their names
+     * @param estates each with its cluster in Jakarta
      */
     OtherCities(
             QuorumAccess quorum,
             List<String> members,
-            List<ScaleEstate> estates,
+            Map<ScaleEstate, ImitatedCluster> estates,
             SimulatedPatroni patroni,
             Progress progress) {
         this.quorum = quorum;
@@ -53,6 +63,10 @@ final class OtherCities implements AutoCloseable {
         this.estates = estates;
         this.patroni = patroni;
         this.progress = progress;
+    }
+
+    static String leader(String city) {
+        return "orders-" + city + "-0";
     }
 
     void start() throws IOException, InterruptedException {
@@ -103,7 +117,7 @@ final class OtherCities implements AutoCloseable {
 
     private void renew(int city, String lease) throws IOException, InterruptedException {
         quorum.call(members.get(city), "lease/keepalive", "{\"ID\": \"%s\"}".formatted(lease));
-        List<String> puts = estates.stream()
+        List<String> puts = estates.keySet().stream()
                 .flatMap(estate -> documents(CITIES.get(city), estate, lease))
                 .toList();
         for (List<String> some :
@@ -115,18 +129,30 @@ final class OtherCities implements AutoCloseable {
     /** The city's beacon, and its primacy where it has that. */
     private Stream<String> documents(String city, ScaleEstate estate, String lease) {
         boolean primary = estate.primary().equals(city);
+        boolean moved = estates.get(estate).promoted();
         String database =
-                "\"city\":\"%s\",\"systemIdentifier\":\"%s\",\"timeline\":1,\"position\":%d,\"fenceGraceMillis\":32000"
-                        .formatted(city, SimulatedPatroni.SYSTEM, patroni.position(estate.standby()));
-        String beacon = put(estate, "cities/" + city, lease, """
-                {%s,"role":"%s","members":2,"healthy":2,"permitEpoch":%3$d,"fencedEpoch":0,"highestEpoch":%3$d}""".formatted(
-                        database, primary ? "PRIMARY" : "STANDBY", estate.standby() ? 1 : 0));
+                "\"city\":\"%s\",\"systemIdentifier\":\"%s\",\"timeline\":%d,\"position\":%d,\"fenceGraceMillis\":32000"
+                        .formatted(city, SimulatedPatroni.SYSTEM, moved ? 2 : 1, patroni.position(estate.standby()));
+        boolean sealed = estate.synchronous() && estate.standby() && patroni.bandungLost() && !moved && !primary;
+        int epoch = moved ? 2 : estate.standby() ? 1 : 0;
+        String beacon = put(
+                estate,
+                "cities/" + city,
+                lease,
+                BEACON.formatted(
+                        database,
+                        primary ? "PRIMARY" : "STANDBY",
+                        epoch,
+                        leader(city),
+                        sealed ? SEAL : "null",
+                        !primary && !sealed));
         if (!primary) {
             return Stream.of(beacon);
         }
         return Stream.of(
                 put(estate, "epoch", "0", """
-                        {%s,"epoch":1,"floor":0,"leaseMillis":%d,"since":"%s"}""".formatted(database, LEASE_SECONDS * 1000, since)),
+                        {%s,"epoch":1,"floor":0,"leaseMillis":%d,"since":"%s","receipts":%s}""".formatted(
+                                database, LEASE_SECONDS * 1000, since, estate.synchronous() ? RECEIPTS : "null")),
                 put(estate, "holder", lease, "{\"city\":\"%s\",\"epoch\":1}".formatted(city)),
                 beacon);
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * {@code make bench-scale}: so many estates on one operator: how soon it guards all, how evenly it renews
  * their permits, what that costs, and whether they last through an election at the quorum, an upgrade, and the
  * loss of an API server or a city.
- * Arguments: run folder, how many estates, how many of them have their primary elsewhere.
+ * Arguments: run folder, how many estates, how many of them have their primary elsewhere, their replication.
  */
 public final class ScaleBenchMain {
     /** The defaults of a FailoverPolicy. */
@@ -57,8 +57,8 @@ public final class ScaleBenchMain {
 
     /** Exits with 1 when an aim was missed, or nothing could be measured. */
     public static void main(String[] args) {
-        Program.end(() ->
-                measure(Path.of(args[0]), ScaleEstate.many(Integer.parseInt(args[1]), Integer.parseInt(args[2]))));
+        Program.end(() -> measure(
+                Path.of(args[0]), ScaleEstate.many(Integer.parseInt(args[1]), Integer.parseInt(args[2]), args[3])));
     }
 
     private static boolean measure(Path run, List<ScaleEstate> estates) throws Exception {
@@ -162,6 +162,7 @@ public final class ScaleBenchMain {
                 .toList();
         var delays = renewals.stream().map(PermitWatch.Renewal::delay).sorted().toList();
         var renewed = rest.renewed();
+        var outOfStep = city.outOfStep();
         return new Verdict("scale-steady")
                 .tell("estates", "estates", city.size())
                 .tell("renewals of permits", "renewals", renewals.size())
@@ -188,6 +189,7 @@ public final class ScaleBenchMain {
                         renewals.stream().filter(PermitWatch.Renewal::lapsed).count(),
                         "0",
                         renewals.stream().noneMatch(PermitWatch.Renewal::lapsed))
+                .expect("synchronous estates that aren't in step", "out_of_step", outOfStep, "0", outOfStep == 0)
                 .expect("highest epoch", "epoch", permits.highestEpoch(), "1", permits.highestEpoch() == 1);
     }
 

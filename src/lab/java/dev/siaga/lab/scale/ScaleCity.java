@@ -2,6 +2,7 @@ package dev.siaga.lab.scale;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.incident.OperatorProcess;
 import dev.siaga.lab.City;
 import dev.siaga.lab.DeadConnections;
@@ -18,8 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -35,18 +39,34 @@ final class ScaleCity implements AutoCloseable {
     private final Path folder;
     private final List<ScaleEstate> estates;
     private final SimulatedPatroni patroni;
+    private final Map<ScaleEstate, ImitatedCluster> clusters = new LinkedHashMap<>();
+    private final OtherDatabases databases;
+    private final LeaderLocks locks;
     private final QuorumAccess quorum;
     private OperatorProcess operator;
     private Kwok kwok;
     private OtherCities others;
 
-    private ScaleCity(SingleCity city, Path folder, List<ScaleEstate> estates) throws IOException {
+    private ScaleCity(SingleCity city, Path folder, List<ScaleEstate> estates, Progress progress) throws IOException {
         this.city = city;
         this.folder = folder;
         this.estates = estates;
         patroni = new SimulatedPatroni();
+        databases = OtherDatabases.start();
+        locks = new LeaderLocks(city.client(), progress);
+        estates.forEach(estate -> clusters.put(estate, cluster(estate)));
         quorum = QuorumAccess.with(city.quorumCredentials());
         operator = new OperatorProcess(city, folder);
+    }
+
+    private ImitatedCluster cluster(ScaleEstate estate) {
+        return estate.standby()
+                ? ImitatedCluster.following(OtherDatabases.inBandung(estate), change -> {
+                    if (estate.synchronous()) {
+                        locks.loop(estate, change);
+                    }
+                })
+                : ImitatedCluster.primary();
     }
 
     static ScaleCity start(Path run, List<ScaleEstate> estates, Progress progress) throws Exception {
@@ -55,8 +75,9 @@ final class ScaleCity implements AutoCloseable {
         progress.say("a city's control plane and a quorum over three cities are ready; logs in " + folder);
         // One server is all members.
         Network.answerAt(Kwok.PODS);
+        Network.answerAt(OtherDatabases.ADDRESSES);
         single.prepareForOperator();
-        var city = new ScaleCity(single, folder, estates);
+        var city = new ScaleCity(single, folder, estates, progress);
         try {
             city.deploy(progress);
             return city;
@@ -80,7 +101,7 @@ final class ScaleCity implements AutoCloseable {
                 quorum,
                 SingleCity.quorumEndpoints()
                         .subList(1, SingleCity.quorumEndpoints().size()),
-                estates,
+                clusters,
                 patroni,
                 progress);
         others.start();
@@ -98,6 +119,9 @@ final class ScaleCity implements AutoCloseable {
                         return true;
                     });
         }
+        if (estate.synchronous() && estate.standby()) {
+            locks.renew(estate);
+        }
         create(estate.manifests());
     }
 
@@ -113,16 +137,12 @@ final class ScaleCity implements AutoCloseable {
                 admin().pods().inAnyNamespace().withLabel("application", "patroni").list().getItems().stream()
                         .filter(pod -> pod.getStatus().getPodIP() != null)
                         .toList();
-        running.forEach(pod ->
-                patroni.serve(pod.getStatus().getPodIP(), pod.getMetadata().getName()));
-        Set<String> standby = standby();
-        running.stream()
-                .filter(pod -> standby.contains(pod.getMetadata().getNamespace()))
-                .collect(Collectors.groupingBy(
-                        pod -> pod.getMetadata().getNamespace(),
-                        Collectors.mapping(pod -> pod.getStatus().getPodIP(), Collectors.toList())))
-                .values()
-                .forEach(patroni::standBy);
+        Map<String, ImitatedCluster> byNamespace =
+                estates.stream().collect(Collectors.toMap(ScaleEstate::namespace, clusters::get));
+        running.forEach(pod -> patroni.serve(
+                pod.getStatus().getPodIP(),
+                pod.getMetadata().getName(),
+                byNamespace.get(pod.getMetadata().getNamespace())));
         return running.stream()
                         .map(pod -> pod.getStatus().getPodIP())
                         .distinct()
@@ -155,6 +175,7 @@ final class ScaleCity implements AutoCloseable {
                 List.of(
                         "-Dsiaga.certificates=" + folder.resolve("certificates"),
                         "-Dsiaga.leader.lease=10S",
+                        "-Dsiaga.ways=true",
                         "-Dsiaga.quorum.endpoints=" + String.join(",", SingleCity.quorumEndpoints())));
     }
 
@@ -175,6 +196,7 @@ final class ScaleCity implements AutoCloseable {
     void loseBandung() {
         patroni.loseBandung();
         others.loseBandung();
+        databases.loseBandung();
     }
 
     boolean promoted(String address) {
@@ -191,6 +213,28 @@ final class ScaleCity implements AutoCloseable {
                 .filter(ScaleEstate::standby)
                 .map(ScaleEstate::namespace)
                 .collect(Collectors.toSet());
+    }
+
+    /** How many synchronous estates were told to receive nothing from their primary. */
+    int silenced() {
+        return locks.silenced();
+    }
+
+    /** How many synchronous estates don't say yet that a failover would lose nothing. */
+    long outOfStep() {
+        long inStep = admin().resources(FailoverPolicy.class).inAnyNamespace().list().getItems().stream()
+                .filter(policy -> policy.getStatus() != null)
+                .flatMap(policy -> policy.getStatus().conditions().stream())
+                .filter(condition -> condition.getReason().equals("InStep"))
+                .count();
+        return estates.stream().filter(ScaleEstate::synchronous).count() - inStep;
+    }
+
+    /** How many Events have said since then that an estate is less ready. People get a notice with each. */
+    long alarms(Instant since) {
+        return admin().v1().events().inAnyNamespace().withField("reason", "LevelWorse").list().getItems().stream()
+                .filter(event -> Instant.parse(event.getLastTimestamp()).isAfter(since))
+                .count();
     }
 
     int size() {
@@ -244,6 +288,8 @@ final class ScaleCity implements AutoCloseable {
         }
         quorum.close();
         patroni.close();
+        databases.close();
+        locks.close();
         city.close();
     }
 }

@@ -7,8 +7,11 @@ import java.util.stream.IntStream;
  * One of many estates, as a user writes it who leaves out whatever has a default.
  *
  * @param standby whether its primary is in Bandung, and not in Jakarta, whose operator is measured
+ * @param synchronous whether its commits wait for another city
  */
-record ScaleEstate(int number, boolean standby) {
+record ScaleEstate(int number, boolean standby, boolean synchronous) {
+    private static final String SYNCHRONOUS = "Synchronous";
+    private static final String ASYNCHRONOUS = "Asynchronous";
     private static final String NAMESPACE = """
             apiVersion: v1
             kind: Namespace
@@ -43,6 +46,7 @@ record ScaleEstate(int number, boolean standby) {
             spec:
               cities: [jakarta, bandung, surabaya]
               preferredPrimary: %2$s
+              replication: %3$s
             ---
             apiVersion: siaga.dev/v1alpha1
             kind: CityCluster
@@ -57,7 +61,7 @@ record ScaleEstate(int number, boolean standby) {
             metadata: {name: bandung, namespace: %1$s}
             spec:
               patroni: {scope: orders-db}
-              streaming: {host: 10.20.254.10}
+              streaming: {host: %4$s}
               nearest: [jakarta, surabaya]
             ---
             apiVersion: siaga.dev/v1alpha1
@@ -65,17 +69,20 @@ record ScaleEstate(int number, boolean standby) {
             metadata: {name: surabaya, namespace: %1$s}
             spec:
               patroni: {scope: orders-db}
-              streaming: {host: 10.30.254.10}
+              streaming: {host: %5$s}
               nearest: [bandung, jakarta]
             """;
 
-    static List<ScaleEstate> many(int all, int standby) {
+    static List<ScaleEstate> many(int all, int standby, String replication) {
+        if (!List.of(SYNCHRONOUS, ASYNCHRONOUS).contains(replication)) {
+            throw new IllegalArgumentException("REPLICATION must be Synchronous or Asynchronous, not " + replication);
+        }
         if (standby < 0 || standby >= all) {
             throw new IllegalArgumentException(
                     "STANDBY must be 0 or more, and less than ESTATES: only a primary has permits to renew");
         }
         return IntStream.rangeClosed(1, all)
-                .mapToObj(number -> new ScaleEstate(number, number <= standby))
+                .mapToObj(number -> new ScaleEstate(number, number <= standby, replication.equals(SYNCHRONOUS)))
                 .toList();
     }
 
@@ -96,6 +103,11 @@ record ScaleEstate(int number, boolean standby) {
     }
 
     String manifests() {
-        return ESTATE.formatted(namespace(), primary());
+        return ESTATE.formatted(
+                namespace(),
+                primary(),
+                synchronous ? SYNCHRONOUS : ASYNCHRONOUS,
+                OtherDatabases.inBandung(this),
+                OtherDatabases.inSurabaya(this));
     }
 }

@@ -45,15 +45,19 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
         var start = Instant.now();
         city.replaceOperator(options);
         progress.say("the first one has ended");
-        return survived("scale-upgrade", start);
+        var verdict = survived("scale-upgrade", start);
+        long alarms = city.alarms(start);
+        return verdict.expect("estates whose level got worse", "false_alarms", alarms, "0", alarms == 0);
     }
 
     /** All that had their primary there fail over at the same moment, and those that have it here must keep it. */
-    Verdict lostCity() throws InterruptedException {
+    Verdict lostCity() throws IOException, InterruptedException {
         int due = city.standby().size();
         progress.say("Bandung is lost, with %d primaries".formatted(due));
+        int silenced = city.silenced();
         List<Duration> writable = new ArrayList<>();
         List<Duration> reported = new ArrayList<>();
+        var before = city.meters().apiRequests();
         Instant start;
         try (var failovers = new FailoverWatch(city)) {
             start = Instant.now();
@@ -65,7 +69,10 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
                 note(reported, failovers.reported(), start);
             }
         }
+        progress.say("requests to the API server meanwhile, for each failover: "
+                + city.meters().apiRequests().told(before, due));
         return survived("scale-lost-city", start)
+                .expect("stopped receiving before the loss", "false_alarms", silenced, "0", silenced == 0)
                 .expect(
                         "writable again within the RTO",
                         "writable",

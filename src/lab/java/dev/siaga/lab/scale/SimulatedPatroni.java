@@ -1,6 +1,7 @@
 package dev.siaga.lab.scale;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
@@ -24,15 +24,20 @@ public final class SimulatedPatroni implements AutoCloseable {
     private static final long START = 67_108_864L;
     private static final int BACKLOG = 4096;
 
-    private static final String CONFIG = """
-            {"ttl": 30, "loop_wait": 10, "retry_timeout": 10, "failsafe_mode": false,%s
-             "slots": {"siaga_bandung": {"type": "physical"}, "siaga_surabaya": {"type": "physical"}},
-             "postgresql": {"use_pg_rewind": true, "use_slots": true, "parameters": {"wal_log_hints": "on"}}}""";
+    private static final String HEALTH = """
+            {"state": "running", %s, "server_version": 150018, "timeline": %d, "database_system_identifier": "%s",
+             "patroni": {"version": "4.1.5", "scope": "orders-db", "name": "%s"}}""";
+    private static final String PRIMARY = """
+            "role": "primary", "xlog": {"location": %d}, "replication": %s""";
+    private static final String IN_RECOVERY = """
+            "role": "%s",
+            "xlog": {"received_location": %2$d, "replayed_location": %2$d, "replayed_timestamp": null, "paused": false}""";
+    private static final String STREAMING = ", \"replication_state\": \"streaming\"";
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
-    private final Map<String, StandbyCluster> standby = new ConcurrentHashMap<>();
+    private final Map<String, ImitatedCluster> clusters = new ConcurrentHashMap<>();
     private final Map<String, String> pods = new ConcurrentHashMap<>();
     private final LongAdder asked = new LongAdder();
     private volatile long endOfBandung = Long.MAX_VALUE;
@@ -46,13 +51,13 @@ public final class SimulatedPatroni implements AutoCloseable {
 
     /** From now on the member of this name answers at this address. */
     public void serve(String address, String pod) {
-        pods.put(address, pod);
+        serve(address, pod, ImitatedCluster.primary());
     }
 
-    /** The members at these addresses are one cluster, which follows Bandung. */
-    void standBy(List<String> addresses) {
-        var cluster = new StandbyCluster();
-        addresses.forEach(address -> standby.put(address, cluster));
+    /** The same for one of several members of a cluster. */
+    void serve(String address, String pod, ImitatedCluster cluster) {
+        clusters.put(address, cluster);
+        pods.put(address, pod);
     }
 
     /** Nothing more comes from there. */
@@ -62,7 +67,7 @@ public final class SimulatedPatroni implements AutoCloseable {
 
     /** Whether the member at this address followed Bandung, and is primary now. */
     boolean promoted(String address) {
-        return standby.containsKey(address) && standby.get(address).promoted() && leads(pods.get(address));
+        return pods.containsKey(address) && clusters.get(address).promoted() && leads(pods.get(address));
     }
 
     private static boolean leads(String pod) {
@@ -82,45 +87,51 @@ public final class SimulatedPatroni implements AutoCloseable {
             send(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "nobody is here yet");
             return;
         }
-        Optional<StandbyCluster> cluster = Optional.ofNullable(standby.get(address));
-        if (cluster.isPresent() && exchange.getRequestMethod().equals("PATCH")) {
-            cluster.get().patch(JSON.readTree(exchange.getRequestBody()));
+        ImitatedCluster cluster = clusters.get(address);
+        if (exchange.getRequestMethod().equals("PATCH")) {
+            cluster.patch(JSON.readValue(exchange.getRequestBody(), ObjectNode.class));
         }
-        String role =
-                !leads(pod) ? "replica" : cluster.isEmpty() || cluster.get().promoted() ? "primary" : "standby_leader";
-        int timeline = cluster.filter(StandbyCluster::promoted).isPresent() ? 2 : 1;
-        long position = position(cluster.isPresent());
         switch (exchange.getRequestURI().getPath()) {
-            case "/config" ->
-                send(
-                        exchange,
-                        HttpURLConnection.HTTP_OK,
-                        CONFIG.formatted(
-                                cluster.map(StandbyCluster::configuration).orElse("")));
+            case "/config" -> send(exchange, HttpURLConnection.HTTP_OK, cluster.configuration());
             case "/history" ->
                 send(
                         exchange,
                         HttpURLConnection.HTTP_OK,
-                        timeline == 1 ? "[]" : "[[1, %d, \"promoted\"]]".formatted(position));
-            case "/health" -> send(exchange, HttpURLConnection.HTTP_OK, health(pod, role, timeline, position));
+                        cluster.promoted() ? "[[1, %d, \"promoted\"]]".formatted(position(true)) : "[]");
+            case "/health" -> send(exchange, HttpURLConnection.HTTP_OK, health(pod, cluster));
             case "/primary" ->
                 send(
                         exchange,
-                        role.equals("primary") ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE,
-                        health(pod, role, timeline, position));
+                        leads(pod) && !cluster.standsBy()
+                                ? HttpURLConnection.HTTP_OK
+                                : HttpURLConnection.HTTP_UNAVAILABLE,
+                        health(pod, cluster));
             default -> send(exchange, HttpURLConnection.HTTP_NOT_FOUND, "{}");
         }
     }
 
-    private String health(String pod, String role, int timeline, long position) {
-        boolean streams = role.equals("replica") || role.equals("standby_leader") && position < endOfBandung;
-        String log = role.equals("primary")
-                ? "{\"location\": %d}".formatted(position)
-                : "{\"received_location\": %1$d, \"replayed_location\": %1$d, \"replayed_timestamp\": null, \"paused\": false}"
-                        .formatted(position);
-        return """
-                {"state": "running", "role": "%s", "server_version": 150018, "xlog": %s, "timeline": %d,%s
-                 "database_system_identifier": "%s", "patroni": {"version": "4.1.5", "scope": "orders-db", "name": "%s"}}""".formatted(role, log, timeline, streams ? " \"replication_state\": \"streaming\"," : "", SYSTEM, pod);
+    private String health(String pod, ImitatedCluster cluster) {
+        boolean standsBy = cluster.standsBy();
+        long position = position(cluster.followedBandung());
+        String state;
+        if (leads(pod) && !standsBy) {
+            state = PRIMARY.formatted(position, cluster.followers(followers()));
+        } else {
+            boolean streams = !leads(pod) || !bandungLost() && !cluster.receivesNothing();
+            state = IN_RECOVERY.formatted(leads(pod) ? "standby_leader" : "replica", position)
+                    + (streams ? STREAMING : "");
+        }
+        return HEALTH.formatted(state, cluster.followedBandung() && !standsBy ? 2 : 1, SYSTEM, pod);
+    }
+
+    private List<String> followers() {
+        return bandungLost()
+                ? List.of("orders-db-1", OtherCities.leader("surabaya"))
+                : List.of("orders-db-1", OtherCities.leader("surabaya"), OtherCities.leader("bandung"));
+    }
+
+    boolean bandungLost() {
+        return endOfBandung != Long.MAX_VALUE;
     }
 
     /** A kilobyte a second is written. */
