@@ -21,12 +21,13 @@ public final class CitySight {
     /** Then Patroni is told again, whatever keeps the looks from ending. */
     private static final Duration TO_PROMOTE = Duration.ofSeconds(2);
     /** So long Patroni goes unasked at most. */
-    private static final Duration UNASKED = Duration.ofSeconds(4);
+    static final Duration UNASKED = Duration.ofSeconds(4);
 
     private final OperatorClock clock;
     private volatile Evidence evidence = new Evidence.Blind("not looked yet");
     private volatile long lookedAt;
-    private volatile long primarySeenAt;
+    private volatile long begunAt;
+    private final Absence ofPrimary;
     private volatile boolean standsBy;
     private volatile long standsBySince;
     private volatile Optional<CloseLook> close = Optional.empty();
@@ -53,7 +54,8 @@ public final class CitySight {
         this.changes = new ChangeSight(clock);
         this.starts = new StartSight(clock);
         long started = clock.nanoTime();
-        this.primarySeenAt = started;
+        this.begunAt = started;
+        this.ofPrimary = new Absence(started);
         this.lookedAt = started - LONG_AGO.toNanos();
         this.haste = new Haste(clock, LONG_AGO);
         this.renewedAt = lookedAt;
@@ -62,7 +64,7 @@ public final class CitySight {
     }
 
     Evidence evidence() {
-        return evidence.awaitingPrimaryFor(since(primarySeenAt));
+        return evidence.awaitingPrimaryFor(ofPrimary.until(clock.nanoTime()));
     }
 
     void seen(Evidence looked) {
@@ -129,6 +131,7 @@ public final class CitySight {
 
     /** A look begins; answers its number. */
     public long begin() {
+        begunAt = clock.nanoTime();
         return begun.incrementAndGet();
     }
 
@@ -259,15 +262,17 @@ public final class CitySight {
 
     /** A city that comes by primacy has its time to show a primary from now on. */
     void awaitPrimary() {
-        primarySeenAt = clock.nanoTime();
+        ofPrimary.ends(clock.nanoTime());
     }
 
     /** How long a city that holds primacy, or held it last, has been without a primary; {@code present} also when none is expected. */
     public Duration primaryMissing(boolean present) {
         if (present) {
             awaitPrimary();
+        } else {
+            ofPrimary.seen(begunAt);
         }
-        return since(primarySeenAt);
+        return ofPrimary.until(clock.nanoTime());
     }
 
     /** How the kubelets would notice that members of this city are frozen. */

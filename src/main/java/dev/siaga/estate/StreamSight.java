@@ -33,7 +33,8 @@ public final class StreamSight {
     private final StallSight stalls;
     private Map<String, Lsn> counted = Map.of();
     private long countedOn;
-    private long enoughAt;
+    private final Absence ofReceivers;
+    private Duration fewerThanNeeded = Duration.ZERO;
     private final Map<String, Long> streamedAt = new HashMap<>();
     private Optional<String> names = Optional.empty();
     private long namedAt;
@@ -49,7 +50,7 @@ public final class StreamSight {
         this.clock = clock;
         this.detours = new DetourSight(clock);
         this.stalls = new StallSight(clock);
-        this.enoughAt = clock.nanoTime();
+        this.ofReceivers = new Absence(clock.nanoTime());
     }
 
     public DetourSight detours() {
@@ -75,7 +76,12 @@ public final class StreamSight {
                 .toList();
         others.forEach(name -> streamedAt.put(name, now));
         streamedAt.values().removeIf(at -> now - at > Streams.LATELY.toNanos());
-        enoughAt = primary.isEmpty() || others.size() >= Receipts.needed(cities) ? now : enoughAt;
+        if (primary.isEmpty() || others.size() >= Receipts.needed(cities)) {
+            ofReceivers.ends(now);
+        } else {
+            ofReceivers.seen(now);
+        }
+        fewerThanNeeded = ofReceivers.until(now);
         if (!looked.receivesNothing()
                 && looked instanceof Evidence.Observed look
                 && look.at().isAfter(silencedAt)) {
@@ -186,7 +192,7 @@ public final class StreamSight {
     synchronized Streams streams(Evidence evidence, Optional<Duration> holderLost) {
         return new Streams(
                 counted,
-                since(enoughAt),
+                fewerThanNeeded,
                 streamedAt.keySet(),
                 settled,
                 since(namedAt),

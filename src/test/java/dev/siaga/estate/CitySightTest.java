@@ -1,5 +1,6 @@
 package dev.siaga.estate;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -89,5 +90,18 @@ class CitySightTest {
         sight.lookedClosely(Optional.empty());
         assertFalse(sight.awaitsCloseLook(false));
         assertFalse(sight.leavesLine(false));
+    }
+
+    @Test
+    void one_late_look_without_an_answer_does_not_use_up_the_time_that_a_database_is_given() {
+        sight.primaryMissing(true);
+        clock.passes(Duration.ofSeconds(11));
+        sight.begin();
+        clock.passes(Duration.ofSeconds(2));
+        assertEquals(Duration.ofSeconds(6), sight.primaryMissing(false));
+
+        clock.passes(Duration.ofSeconds(11));
+        sight.begin();
+        assertEquals(Duration.ofSeconds(17), sight.primaryMissing(false));
     }
 }

@@ -14,6 +14,7 @@ import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,42 @@ class StreamSightTest {
 
         assertEquals(
                 settled, streams.streams(look(), Optional.empty()).settled().isPresent());
+    }
+
+    @Test
+    void an_operator_that_is_too_busy_to_look_does_not_miss_other_cities() {
+        seesFollowers("db-bandung-0");
+        clock.passes(Duration.ofSeconds(12));
+        assertEquals(Duration.ZERO, lacking());
+
+        seesFollowers();
+        assertEquals(Duration.ofSeconds(4), lacking(), "no more than between two usual looks");
+        clock.passes(Duration.ofSeconds(12));
+        assertEquals(Duration.ofSeconds(4), lacking(), "they may be back");
+        seesFollowers();
+        assertEquals(Duration.ofSeconds(16), lacking());
+
+        seesFollowers("db-bandung-0");
+        assertEquals(Duration.ZERO, lacking());
+    }
+
+    private Duration lacking() {
+        return streams.streams(look(), Optional.empty()).fewerThanNeeded();
+    }
+
+    private void seesFollowers(String... names) {
+        Member primary = new Member.Running(
+                "db-0",
+                "10.0.0.1",
+                Member.Role.PRIMARY,
+                1,
+                new Lsn(1000),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                new Followers(Set.of(names), Set.of(), Set.of()));
+        streams.seen(GivenEstate.look(clock.now(), false, primary), 3, Duration.ofSeconds(30));
     }
 
     private void sees(int stops) {

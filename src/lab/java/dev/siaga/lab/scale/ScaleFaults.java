@@ -35,7 +35,7 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
         var start = Instant.now();
         try (var dead = city.loseApiServer()) {
             Thread.sleep(WATCHES_END);
-            return survived("scale-lost-api-server", start).tell("connections that died", "connections", dead.count());
+            return unnoticed("scale-lost-api-server", start).tell("connections that died", "connections", dead.count());
         }
     }
 
@@ -45,9 +45,7 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
         var start = Instant.now();
         city.replaceOperator(options);
         progress.say("the first one has ended");
-        var verdict = survived("scale-upgrade", start);
-        long alarms = city.alarms(start);
-        return verdict.expect("estates whose level got worse", "false_alarms", alarms, "0", alarms == 0);
+        return unnoticed("scale-upgrade", start);
     }
 
     /** All that had their primary there fail over at the same moment, and those that have it here must keep it. */
@@ -96,6 +94,12 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
         while (times.size() < soFar) {
             times.add(Duration.between(start, Instant.now()));
         }
+    }
+
+    private Verdict unnoticed(String name, Instant start) throws InterruptedException {
+        var verdict = survived(name, start);
+        long alarms = city.alarms(start);
+        return verdict.expect("estates whose level got worse", "false_alarms", alarms, "0", alarms == 0);
     }
 
     private Verdict survived(String name, Instant start) throws InterruptedException {

@@ -10,7 +10,7 @@ import java.util.Set;
  * What a replica knows of the streams between cities from more than one look.
  *
  * @param counted in a city that runs the primary: whose receipt PostgreSQL counts, and up to where its log went when it was first seen to
- * @param fewerThanNeeded for how long fewer members of other cities than a commit needs have streamed from it
+ * @param fewerThanNeeded for how long fewer members of other cities than a commit needs had streamed from it at the last look
  * @param lately who of other cities has streamed from it lately
  * @param settled up to where its log went when commits had certainly come to wait for the members that the configuration names, and for no others
  * @param named for how long the configuration has named the members for whom commits wait now

@@ -1,0 +1,33 @@
+package dev.siaga.estate;
+
+import java.time.Duration;
+
+/**
+ * For how long something is missed: from when it was last seen. But a busy operator looks seldom, and its own delay must
+ * not count against a database. Times are nanoseconds of the operator's clock.
+ */
+final class Absence {
+    private long since;
+    private boolean missed;
+
+    Absence(long now) {
+        this.since = now;
+    }
+
+    synchronized void ends(long now) {
+        since = now;
+        missed = false;
+    }
+
+    /** The look of this time didn't show it. */
+    synchronized void seen(long look) {
+        if (!missed) {
+            since += Math.max(0, look - since - CitySight.UNASKED.toNanos());
+        }
+        missed = true;
+    }
+
+    synchronized Duration until(long now) {
+        return Duration.ofNanos(now - since);
+    }
+}
