@@ -43,12 +43,16 @@ public final class DeadConnections implements AutoCloseable {
 
     /** The same for a process outside the cities. */
     public static DeadConnections ofProcess(City city, long pid) {
-        return new DeadConnections(
+        var dead = new DeadConnections(
                 city,
                 Command.line("ss -Htnp state established dport = :6443 dst " + city.hostIp())
                         .lines()
                         .filter(line -> line.contains("pid=" + pid + ","))
                         .map(line -> Client.in(line, LOCAL, Network.OBSERVER_IP)));
+        // Of hundreds of ports, a new connection would soon get one again, and be silent too.
+        var ports = dead.clients.stream().map(Client::port).toList();
+        Command.run("sh", "-c", "echo \"$0\" >/proc/sys/net/ipv4/ip_local_reserved_ports", String.join(",", ports));
+        return dead;
     }
 
     public int count() {
