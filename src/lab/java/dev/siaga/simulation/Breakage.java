@@ -96,7 +96,7 @@ final class Breakage {
                 List<Member> full = world.chance(0.5) ? city.members : List.of(member);
                 full.forEach(m -> {
                     m.database.diskFull = true;
-                    if (m.database.state == State.PRIMARY) {
+                    if (m.database.state == State.PRIMARY && world.chance(0.5)) {
                         m.database.crash();
                     }
                 });

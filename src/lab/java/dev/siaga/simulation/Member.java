@@ -237,7 +237,8 @@ final class Member {
     }
 
     MemberStatus status() {
-        boolean running = database.state == State.RECOVERY || database.state == State.PRIMARY;
+        boolean running =
+                database.state == State.RECOVERY || database.state == State.PRIMARY && !database.refusesSessions();
         boolean recovering = database.state == State.RECOVERY;
         Optional<Lsn> position = running ? Optional.of(new Lsn(database.log.lsn())) : Optional.empty();
         return new MemberStatus(
@@ -267,7 +268,7 @@ final class Member {
         return switch (database.known()) {
             case DOWN -> database.lingers() ? "stopping" : ended();
             case STARTING -> "starting";
-            case RECOVERY, PRIMARY -> "running";
+            case RECOVERY, PRIMARY -> database.refusesSessions() ? "unknown" : "running";
             case STOPPING -> "stopping";
         };
     }

@@ -220,13 +220,9 @@ final class Patroni {
             return;
         }
         noticedCrash = true;
-        if (!database.diskFull) {
-            boolean primary = asPrimary && database.resumes;
-            database.source = primary ? Postgres.NOWHERE : database.source;
-            database.start(primary);
-        } else {
-            database.crashed = true;
-        }
+        boolean primary = asPrimary && database.resumes;
+        database.source = primary ? Postgres.NOWHERE : database.source;
+        database.start(primary);
     }
 
     private void recover(Source source) {

@@ -84,6 +84,11 @@ final class Postgres {
         return (state == State.PRIMARY || state == State.STOPPING && !member.stoppingStandby && !drained) && !frozen;
     }
 
+    /** A primary can outlive its full disk. It sends its log, but no session opens, not even Patroni's. */
+    boolean refusesSessions() {
+        return diskFull && state == State.PRIMARY;
+    }
+
     /** As what Patroni knows it. */
     State known() {
         return world().now() < noticedAt ? State.STARTING : state;

@@ -39,9 +39,11 @@ public final class StartSight {
                 ranAt.put(member.name(), clock.now());
                 failingSince.remove(member.name());
                 failed.remove(member.name());
-            } else if (member.failedToStart()) {
-                failingSince.putIfAbsent(member.name(), clock.nanoTime());
+            } else if (member.broken()) {
                 failed.add(member.name());
+            }
+            if (member.failedToStart()) {
+                failingSince.putIfAbsent(member.name(), clock.nanoTime());
             }
         }
         if (looked.running(Member.Role.PRIMARY).isEmpty() && !looked.streaming().orElse(false)) {

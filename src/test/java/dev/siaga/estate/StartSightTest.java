@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StartSightTest {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
@@ -70,6 +72,15 @@ class StartSightTest {
         assertEquals(Set.of(), starts(STARTING).failed());
         assertEquals(Set.of("db-1"), starts(FAILED).failed());
         assertEquals(Set.of("db-1"), starts(STARTING).failed());
+        assertEquals(Set.of(), starts(REPLICA).failed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unknown, true", "crashed, true", "stopping, false", "stopped, false", "restarting, false"})
+    void aDatabaseThatBreaksIsRememberedButNotClonedForThat(String state, boolean broken) {
+        assertEquals(List.of(), look(PRIMARY, new Member.Stopped("db-1", state, Optional.empty())));
+
+        assertEquals(broken, starts(STARTING).failed().contains("db-1"));
         assertEquals(Set.of(), starts(REPLICA).failed());
     }
 

@@ -93,11 +93,13 @@ class LastingFaultTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, ALONE", "3, WAIT", "5, WAIT"})
-    void every_disk_of_the_primarys_city_is_full(int cities, Estate.Commits commits) {
+    @CsvSource({"3, ALONE, true", "3, WAIT, true", "5, WAIT, true", "3, ALONE, false", "3, WAIT, false"})
+    void every_disk_of_the_primarys_city_is_full(int cities, Estate.Commits commits, boolean crashes) {
         writesAgain(cities, commits, (_, primary) -> {
             primary.city.members.forEach(member -> member.database.diskFull = true);
-            primary.database.crash();
+            if (crashes) {
+                primary.database.crash();
+            }
         });
     }
 

@@ -27,14 +27,15 @@ final class Abstention {
     }
 
     /**
-     * What keeps the primary from starting, such as a full disk, often ends the next member's promotion too. Nobody
+     * What has broken the primary's database, such as a full disk, often ends the next member's promotion too. Nobody
      * would know then whether that one acknowledged a write, and a human would have to decide.
      */
     private static Optional<String> trouble(Snapshot s, Reachable q, EpochRecord last) {
         return last.receipts()
                 .leader(s.self())
                 .filter(s.starts().failed()::contains)
-                .map(primary -> primary + " doesn't start, and the cause may stop this city's other members too")
+                .map(primary ->
+                        primary + " has a broken database, and the cause may stop this city's other members too")
                 .or(() -> Optional.of("this city's API server is too slow, or its Patroni promotes no member")
                         .filter(_ -> balked(s, q)));
     }

@@ -103,6 +103,8 @@ public sealed interface Member {
     record Stopped(String name, String state, Optional<Role> role, boolean writes) implements Member {
         private static final String STOPPED = "stopped";
         private static final String START_FAILED = "start failed";
+        private static final String CRASHED = "crashed";
+        private static final String UNKNOWN = "unknown";
         private static final String CLONING = "creating replica";
         private static final String INITIALIZING = "initializing new cluster";
 
@@ -111,10 +113,11 @@ public sealed interface Member {
         }
 
         private static final Set<String> WITHOUT_A_DATABASE =
-                Set.of("stopped", "crashed", START_FAILED, CLONING, "initdb failed");
+                Set.of("stopped", CRASHED, START_FAILED, CLONING, "initdb failed");
 
         private static final Set<String> STARTING_SOON =
-                Set.of("starting", "stopped", "stopping", "restarting", "crashed");
+                Set.of("starting", "stopped", "stopping", "restarting", CRASHED);
+        private static final Set<String> BROKEN = Set.of(START_FAILED, CRASHED, UNKNOWN);
 
         private boolean proven() {
             return WITHOUT_A_DATABASE.contains(state) || starting() && standby();
@@ -197,6 +200,11 @@ public sealed interface Member {
         return this instanceof Stopped s && s.state().equals(Stopped.START_FAILED);
     }
 
+    /** Whether its database has crashed, doesn't start or refuses Patroni's sessions. A full disk does any of these. */
+    default boolean broken() {
+        return this instanceof Stopped s && Stopped.BROKEN.contains(s.state());
+    }
+
     default boolean promoting() {
         return running(Role.PROMOTING);
     }
@@ -214,7 +222,7 @@ public sealed interface Member {
     default boolean seenUp() {
         return switch (this) {
             case Running r -> r.role() == Role.PRIMARY || r.role() == Role.PROMOTING;
-            case Stopped s -> !s.proven() && (s.state().equals("unknown") || !s.standby());
+            case Stopped s -> !s.proven() && (s.state().equals(Stopped.UNKNOWN) || !s.standby());
             case Empty _, Gone _, Silent _, Unseen _ -> false;
         };
     }

@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param turnedAt when this replica saw its city come to the permit's epoch; empty if that was before its time
  * @param failing those whose last start has failed, and that weren't cloned again for that in this epoch
- * @param failed those that haven't run since a start has failed, with or without a leader, also while they try again
+ * @param failed those that haven't run since they were seen broken, with or without a leader, also while they try again
  */
 public record Starts(Optional<Instant> turnedAt, List<Failing> failing, Set<String> failed) {
     public static final Starts UNKNOWN = new Starts(Optional.empty(), List.of(), Set.of());

@@ -34,7 +34,7 @@ class AbstentionTest {
         assertEquals(
                 new Hold(
                         Reason.YIELDING,
-                        "member-0 doesn't start, and the cause may stop this city's other members too: another city takes over"),
+                        "member-0 has a broken database, and the cause may stop this city's other members too: another city takes over"),
                 FailoverDecider.decide(snapshot(stopped(), PRIMARY_FAILED)));
     }
 
