@@ -38,13 +38,12 @@ public final class LastReign {
     }
 
     void seen(Evidence evidence, Permit permit, long nanos) {
+        Optional<Member.Running> running = evidence.running(Member.Role.PRIMARY);
         began = began.filter(first -> first.epoch() == permit.epoch())
                 .or(() -> Optional.of(new Began(permit.epoch(), nanos)))
-                .filter(_ -> permit instanceof Permit.Primary
-                        && evidence.running(Member.Role.PRIMARY).isPresent());
+                .filter(_ -> permit instanceof Permit.Primary && running.isPresent());
         if (permit instanceof Permit.Primary) {
-            evidence.running(Member.Role.PRIMARY)
-                    .map(m -> new LastPrimary(m.name(), m.timeline(), evidence.standsBy()))
+            running.map(m -> new LastPrimary(m.name(), m.timeline(), evidence.standsBy()))
                     .or(() -> primary(permit)
                             .filter(last -> evidence.down(last.member()))
                             .map(last -> last.down(evidence.standsBy())))

@@ -1,7 +1,9 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.FailoverDecision;
+import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Reason;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -26,9 +28,10 @@ public class Rush {
     }
 
     /** Whether writes wait for this step. They don't while an estate is taken up. */
-    public static boolean counts(FailoverDecision decision) {
+    public static boolean counts(FailoverDecision decision, Evidence city) {
         return switch (decision) {
-            case FailoverDecision.StopReceiving _, FailoverDecision.TellSeal _, FailoverDecision.Promote _ -> true;
+            case FailoverDecision.StopReceiving _, FailoverDecision.TellSeal _ -> true;
+            case FailoverDecision.Promote _ -> city.running(Member.Role.PRIMARY).isEmpty();
             case FailoverDecision.Contend contend -> contend.reason() != Reason.ADOPTED;
             default -> false;
         };

@@ -19,6 +19,8 @@ public final class WaySight {
     /** So many that one slow answer, or two, don't count. */
     private static final int LAST = 5;
 
+    private static final int MISSED_WHEN_AWAY = 5;
+
     /**
      * @param askedAt when the last question was begun
      * @param missed how many in a row were not answered, up to that one
@@ -67,7 +69,7 @@ public final class WaySight {
     /** Whether it has missed too many questions in a row for a lost packet or a slow moment. */
     public boolean staysAway(City city) {
         Way way = ways.get(city);
-        return way != null && way.missed() >= LAST;
+        return way != null && way.missed() >= MISSED_WHEN_AWAY;
     }
 
     /** The median of the last answers. */

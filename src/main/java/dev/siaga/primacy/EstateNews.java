@@ -70,7 +70,7 @@ class EstateNews {
                     s.estate(),
                     decision.action(),
                     decision.reason(),
-                    Rush.counts(decision),
+                    Rush.counts(decision, s.evidence()),
                     s.awaitsAnother(decision),
                     !decision.settled() && estate.looks().onlyGlanced(),
                     Readiness.of(s),

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.FailoverDecision.Contend;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
+import dev.siaga.rules.failover.FailoverDecision.Promote;
+import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Reason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -40,8 +42,13 @@ class RushTest {
 
     @Test
     void an_installation_is_none_nor_is_a_failover_that_waits_for_people() {
-        assertTrue(Rush.counts(new Contend(2, Reason.HOLDER_LOST, "")));
-        assertFalse(Rush.counts(new Contend(1, Reason.ADOPTED, "")));
-        assertFalse(Rush.counts(new Hold(Reason.NO_CANDIDATE, "")));
+        var standby = GivenEstate.look(clock.now(), true, GivenEstate.runs(Member.Role.STANDBY_LEADER));
+        var primary = GivenEstate.look(clock.now(), false, GivenEstate.runs(Member.Role.PRIMARY));
+
+        assertTrue(Rush.counts(new Contend(2, Reason.HOLDER_LOST, ""), standby));
+        assertTrue(Rush.counts(new Promote(2, Reason.EPOCH_WON, ""), standby));
+        assertFalse(Rush.counts(new Contend(1, Reason.ADOPTED, ""), primary));
+        assertFalse(Rush.counts(new Promote(1, Reason.EPOCH_WON, ""), primary));
+        assertFalse(Rush.counts(new Hold(Reason.NO_CANDIDATE, ""), standby));
     }
 }
