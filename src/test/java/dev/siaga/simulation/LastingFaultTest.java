@@ -127,11 +127,23 @@ class LastingFaultTest {
     @EnumSource(names = {"ALONE", "WAIT"})
     void the_successor_of_a_planned_move_cannot_change_its_configuration(Estate.Commits commits) {
         writesAgain(3, commits, (estate, primary) -> {
-            SimCity to = estate.cities.get((primary.city.index + 1) % estate.cities.size());
-            strike(estate, Fault.PATRONI_WITHOUT_API, to);
-            var move = new Estate.Switchover(estate.names.get(to.index), "move");
-            Estate policy = estate.scenario.policy(Optional.of(move), false, false);
-            estate.cities.forEach(city -> estate.policyIn(city, policy));
+            strike(estate, Fault.PATRONI_WITHOUT_API, askToMoveFrom(primary));
+        });
+    }
+
+    /** Nobody can prove that it acknowledged nothing, so the policy decides whether the others wait for it. */
+    @ParameterizedTest
+    @EnumSource
+    void the_successor_of_a_planned_move_dies_in_its_promotion(Estate.OnRpoBreach onRpoBreach) {
+        writesAgain(3, Estate.Commits.WAIT, onRpoBreach, (estate, primary) -> {
+            List<Member> full = askToMoveFrom(primary).members;
+            full.forEach(member -> member.database.diskFull = true);
+            estate.world.run(estate.world.now() + 150 * World.S);
+
+            assertEquals(
+                    onRpoBreach == Estate.OnRpoBreach.HOLD,
+                    estate.witness.accepting().isEmpty());
+            full.forEach(member -> member.database.diskFull = false);
         });
     }
 
@@ -153,6 +165,16 @@ class LastingFaultTest {
             strike(estate, fault, estate.cities.get((primary.city.index + 1) % 5));
             strike(estate, Fault.POWER_CUT, primary.city);
         });
+    }
+
+    /** Returns the successor. */
+    private static SimCity askToMoveFrom(Member primary) {
+        SimEstate estate = primary.estate;
+        SimCity to = estate.cities.get((primary.city.index + 1) % estate.cities.size());
+        var move = new Estate.Switchover(estate.names.get(to.index), "move");
+        Estate policy = estate.scenario.policy(Optional.of(move), false, false);
+        estate.cities.forEach(city -> estate.policyIn(city, policy));
+        return to;
     }
 
     private static void strike(SimEstate estate, Fault fault, SimCity city) {
