@@ -3,6 +3,7 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.City;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -46,6 +47,30 @@ class SynchronousIT extends WaitingCommitsScenario {
         try (var disk = new FullDisk(this)) {
             disk.awaitCityGivesUp();
             primary = takenOver("synchronous-disk-full");
+        }
+        assertEquals(primary, running().settle());
+        assertEquals(List.of(), lost());
+    }
+
+    /** A full disk does that only now and then. Here Patroni's own database has a version that nobody can open. */
+    @Test
+    @Order(4)
+    @Fault("synchronous-sessions-refused")
+    void a_primary_that_streams_but_refuses_its_patroni_is_replaced_by_another_city() throws Exception {
+        giveUpSoon();
+        var leader = running().estate().primary().orElseThrow();
+        var database = Superuser.ask(leader, "SELECT oid FROM pg_database WHERE datname = 'postgres'");
+        var file = Divergence.dataFolder(running(), leader).resolve("base", database, "PG_VERSION");
+        var version = Files.readString(file);
+        City primary;
+        try {
+            faultBegins();
+            Files.writeString(file, "9\n");
+            Superuser.ask(
+                    leader, "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE datname = 'postgres'");
+            primary = takenOver("synchronous-sessions-refused");
+        } finally {
+            Files.writeString(file, version);
         }
         assertEquals(primary, running().settle());
         assertEquals(List.of(), lost());
