@@ -29,7 +29,7 @@ final class NameSights {
 
     /** As {@link TrafficSlices} leads readers: the city's own members, else the nearest city's, else the primary; and nowhere new while nobody writes. */
     private static List<Door> readers(Snapshot seen, EstateRuntime estate) {
-        Optional<City> writer = TrafficSlices.writing(estate);
+        Optional<City> writer = TrafficSlices.writing(estate, estate.evidence());
         if (writer.isEmpty() || !TrafficSlices.inTouch(seen)) {
             return List.of();
         }

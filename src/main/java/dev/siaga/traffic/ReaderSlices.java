@@ -23,7 +23,7 @@ final class ReaderSlices {
     }
 
     void lead(Entrance entrance, List<Address> targets) {
-        members.put(entrance, targets.stream().flatMap(ReaderSlices::pod).collect(Collectors.toSet()));
+        members.put(entrance, pods(targets));
         slices.lead(entrance, targets);
     }
 
@@ -33,10 +33,7 @@ final class ReaderSlices {
      * @param running where the city's members run now
      */
     void stay(Entrance entrance, List<Address> running) {
-        if (running.isEmpty()) {
-            return;
-        }
-        Set<String> theirs = members.containsKey(entrance) ? members.get(entrance) : slices.pods(entrance);
+        Set<String> theirs = members.containsKey(entrance) ? members.get(entrance) : pods(slices.targets(entrance));
         members.put(entrance, theirs);
         List<Address> still = running.stream()
                 .filter(address -> pod(address).anyMatch(theirs::contains))
@@ -44,6 +41,10 @@ final class ReaderSlices {
         if (!still.isEmpty()) {
             slices.lead(entrance, still);
         }
+    }
+
+    private static Set<String> pods(List<Address> targets) {
+        return targets.stream().flatMap(ReaderSlices::pod).collect(Collectors.toSet());
     }
 
     private static Stream<String> pod(Address address) {

@@ -1,8 +1,8 @@
 package dev.siaga.traffic;
 
 import dev.siaga.estate.TrafficPlan.Address;
+import dev.siaga.estate.TrafficPlan.Place;
 import dev.siaga.traffic.Slices.Entrance;
-import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A Service without a selector and the EndpointSlices behind it, as Siaga wants them. */
@@ -73,12 +74,22 @@ final class SliceManifest {
                                 && "TCP".equals(port.getProtocol()));
     }
 
-    /** The names of the Pods in a slice. */
-    static Stream<String> pods(EndpointSlice slice) {
+    /** Where a slice leads. */
+    static Stream<Address> targets(Entrance entrance, EndpointSlice slice) {
+        int port = Stream.ofNullable(slice.getPorts())
+                .flatMap(List::stream)
+                .flatMap(named -> Stream.ofNullable(named.getPort()))
+                .findFirst()
+                .orElse(entrance.port());
         return Stream.ofNullable(slice.getEndpoints())
                 .flatMap(List::stream)
-                .flatMap(endpoint -> Stream.ofNullable(endpoint.getTargetRef()))
-                .map(ObjectReference::getName);
+                .flatMap(
+                        endpoint -> endpoint.getAddresses().stream().map(ip -> new Address(ip, port, place(endpoint))));
+    }
+
+    private static Optional<Place> place(Endpoint endpoint) {
+        return Optional.ofNullable(endpoint.getTargetRef())
+                .map(pod -> new Place(endpoint.getNodeName(), pod.getName(), pod.getUid()));
     }
 
     static EndpointSlice slice(Entrance entrance, String name, Family family, List<Address> targets) {

@@ -12,7 +12,6 @@ import dev.siaga.operator.WrittenObjects;
 import dev.siaga.traffic.SliceManifest.Family;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -24,11 +23,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Services without a selector and the EndpointSlices behind them. Writes only what changed, also what somebody else
@@ -61,6 +57,10 @@ class Slices {
             return Entrances.name(estate, suffix);
         }
 
+        private String slice() {
+            return "EndpointSlice " + name();
+        }
+
         private String key() {
             return estate.namespace() + "/" + name();
         }
@@ -78,6 +78,7 @@ class Slices {
 
     private final KubernetesClient client;
     private final WrittenObjects written;
+    private final FoundSlices unwritten;
     private final HostNames names;
     private final Refusals refusals;
     private final EstateRegistry estates;
@@ -87,6 +88,7 @@ class Slices {
         this.estates = estates;
         this.client = client;
         this.written = new WrittenObjects(new AtOnce(client));
+        this.unwritten = new FoundSlices(written);
         this.refusals = refusals;
         this.names = names;
     }
@@ -107,7 +109,7 @@ class Slices {
         }
         Whose whose = entrance.estate().whose();
         String service = "Service " + entrance.name();
-        String slice = "EndpointSlice " + entrance.name();
+        String slice = entrance.slice();
         Applied before = applied.get(entrance.key());
         if (before != null && before.targets().equals(found) && stands(entrance, before)) {
             if (refusals.dueAgain(whose, service, AGAIN)) {
@@ -137,18 +139,10 @@ class Slices {
                         service -> written.keep(entrance.key(), service), () -> written.apply(entrance.key(), wanted));
     }
 
-    /** The Pods to which a Service leads, as the API server says: another replica may have led it there. */
-    Set<String> pods(Entrance entrance) {
-        Optional<EndpointSlice> first = read(entrance, entrance.name());
-        Optional<EndpointSlice> second = first.flatMap(slice ->
-                read(entrance, SliceManifest.second(entrance, Family.of(slice).other())));
-        return Stream.concat(first.stream(), second.stream())
-                .flatMap(SliceManifest::pods)
-                .collect(Collectors.toSet());
-    }
-
-    private Optional<EndpointSlice> read(Entrance entrance, String name) {
-        return written.read(SliceManifest.slice(entrance, name, Family.IPV4, List.of()));
+    /** Where a Service leads now. */
+    List<Address> targets(Entrance entrance) {
+        Applied before = applied.get(entrance.key());
+        return before != null ? before.targets() : unwritten.targets(entrance);
     }
 
     private boolean stands(Entrance entrance, Applied before) {
@@ -163,11 +157,16 @@ class Slices {
         return stands;
     }
 
-    /** Takes addresses out. A slice of which this replica doesn't know where it leads stays as it is. */
+    /** Takes addresses out, whichever replica put them in. */
     void takeOut(Entrance entrance, Predicate<Address> which) {
-        Applied before = applied.get(entrance.key());
-        if (before != null && before.targets().stream().anyMatch(which)) {
-            write(entrance, before.targets().stream().filter(which.negate()).toList());
+        Whose whose = entrance.estate().whose();
+        if (refusals.refusedWithin(whose, entrance.slice(), AGAIN)) {
+            return;
+        }
+        List<Address> before = targets(entrance);
+        List<Address> kept = before.stream().filter(which.negate()).toList();
+        if (!kept.equals(before)) {
+            refusals.guard(whose, entrance.slice(), () -> write(entrance, kept));
         }
     }
 
@@ -175,6 +174,7 @@ class Slices {
     private void write(Entrance entrance, List<Address> targets) {
         Applied before = applied.remove(entrance.key());
         written.forget(entrance.key());
+        unwritten.forget(entrance);
         Family first = writeFirst(
                 entrance,
                 targets,

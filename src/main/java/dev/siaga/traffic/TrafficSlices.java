@@ -3,14 +3,16 @@ package dev.siaga.traffic;
 import dev.siaga.city.PatroniMembers;
 import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.rules.failover.Beacon;
+import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.NextPrimary;
-import dev.siaga.rules.failover.OtherDatabase;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readers;
 import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.Writers;
 import dev.siaga.rules.words.City;
 import dev.siaga.traffic.Slices.Entrance;
 import jakarta.inject.Singleton;
@@ -24,9 +26,8 @@ import java.util.stream.Stream;
 /**
  * Where this city's writers and readers go: the Services {@code <policy>-rw} and {@code <policy>-ro}. While nobody is
  * known to write, readers stay with their members, and writers where they are, with two exceptions. They are led to the
- * {@link NextPrimary} as soon as that is known. And a primary that is lost and silent is taken out at once, so that
- * clients are refused and try again instead of waiting for an answer that doesn't come. For the same reason an address
- * that its Pod has left is taken out of both.
+ * {@link NextPrimary} as soon as that is known. And a primary that is lost, or may be an empty one, is taken out at
+ * once ({@link Writers}), so that clients are refused and try again. An address that its Pod has left is taken out of both.
  */
 @Singleton
 public class TrafficSlices {
@@ -52,9 +53,10 @@ public class TrafficSlices {
             slices.lead(entrance(estate, Entrances.WRITERS), next);
             return Optional.empty();
         }
-        boolean lost = seen.lastHolderSilent() || seen.holderOutOfReach() || OtherDatabase.awaitsWriters(seen);
-        Optional<City> writing = lost ? Optional.empty() : writing(estate);
-        List<Address> writer = writing.map(city -> writer(estate, city)).orElse(List.of());
+        boolean lost = Writers.refused(seen);
+        Evidence own = estate.evidence(); // the primary that is judged must be the one that gets the writers
+        Optional<City> writing = lost ? Optional.empty() : writing(estate, own);
+        List<Address> writer = writing.map(city -> writer(estate, own, city)).orElse(List.of());
         boolean led = leadWriters(estate, writer, lost);
         leadReaders(estate, seen, writer);
         return writing.filter(_ -> led);
@@ -73,11 +75,21 @@ public class TrafficSlices {
     private void leadReaders(EstateRuntime estate, Snapshot seen, List<Address> writer) {
         Entrance entrance = entrance(estate, Entrances.READERS);
         if (writer.isEmpty() || !inTouch(seen)) {
-            readers.stay(entrance, at(estate, Readers.running(seen)));
-            slices.takeOut(entrance, left(estate));
+            List<Address> running = at(estate, Readers.running(seen));
+            readers.stay(entrance, running);
+            slices.takeOut(entrance, left(estate).or(doubted(estate, seen, running)));
         } else {
             readers.lead(entrance, readers(estate, seen, writer));
         }
+    }
+
+    /** Where readers could find an empty database: at another city's primary, or at an own member that doesn't run the estate's. */
+    private Predicate<Address> doubted(EstateRuntime estate, Snapshot seen, List<Address> running) {
+        return address -> Writers.doubted(seen).stream()
+                .anyMatch(city -> city.equals(estate.self())
+                        ? address.place().isPresent() && !running.contains(address)
+                        : upstream(estate, city)
+                                .anyMatch(door -> names.behind(door).contains(address)));
     }
 
     private Predicate<Address> left(EstateRuntime estate) {
@@ -95,9 +107,9 @@ public class TrafficSlices {
         return new Entrance(estate.key(), suffix, "postgresql", POSTGRESQL);
     }
 
-    private List<Address> writer(EstateRuntime estate, City city) {
+    private List<Address> writer(EstateRuntime estate, Evidence own, City city) {
         if (city.equals(estate.self())) {
-            return estate.evidence().running(Member.Role.PRIMARY).stream()
+            return own.running(Member.Role.PRIMARY).stream()
                     .flatMap(primary -> at(estate, primary))
                     .toList();
         }
@@ -132,14 +144,16 @@ public class TrafficSlices {
                 .flatMap(pod -> PodAddresses.of(pod, POSTGRESQL).stream());
     }
 
-    /** The city that is known to write. */
-    static Optional<City> writing(EstateRuntime estate) {
-        return estate.reading()
-                .holder()
+    /** The city that is known to write to the estate's database. */
+    static Optional<City> writing(EstateRuntime estate, Evidence own) {
+        QuorumReading read = estate.reading();
+        return read.holder()
+                .filter(_ -> read.epoch().stream()
+                        .noneMatch(last -> Writers.doubted(estate.self(), own, last, read.beacons())))
                 .map(Quorum.Holder::city)
                 .filter(city -> city.equals(estate.self())
-                        ? estate.evidence().running(Member.Role.PRIMARY).isPresent()
-                        : Optional.ofNullable(estate.reading().beacons().get(city))
+                        ? own.running(Member.Role.PRIMARY).isPresent()
+                        : Optional.ofNullable(read.beacons().get(city))
                                 .filter(b -> b.role() == Beacon.Role.PRIMARY)
                                 .isPresent());
     }

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against a real API server, with the operator's rights and no other. Names are answered by the test. */
 class SlicesIT {
@@ -206,18 +208,32 @@ class SlicesIT {
         assertEquals(List.of("IPv4", "10.10.0.4"), told(entrance.name()), "an operator that has just started");
     }
 
-    @Test
-    void an_address_that_its_pod_has_left_is_taken_out_and_that_of_another_city_stays() {
-        Entrance entrance = entrance("left");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_address_that_its_pod_has_left_is_taken_out_and_that_of_another_city_stays(boolean restarted) {
+        Entrance entrance = entrance("left-" + restarted);
         Slices slices = replica();
         slices.lead(
                 entrance,
                 List.of(FOUR, member("db-0", "10.10.0.1"), member("db-1", "10.10.0.2"), member("db-2", "10.10.0.3")));
         List<Pod> now = List.of(pod("db-0", "10.10.0.1"), pod("db-1", "10.10.0.3"), pod("db-2", null));
 
-        slices.takeOut(entrance, address -> PodAddresses.left(address, now));
+        (restarted ? replica() : slices).takeOut(entrance, address -> PodAddresses.left(address, now));
 
         assertEquals(List.of("IPv4", "10.20.254.10", "10.10.0.1"), told(entrance.name()));
+    }
+
+    @Test
+    void a_replica_that_has_just_started_closes_both_slices_and_makes_none() {
+        Entrance entrance = entrance("closed");
+        replica().takeOut(entrance, _ -> true);
+        assertFalse(slice(entrance.name()).isPresent());
+
+        replica().lead(entrance, List.of(SIX, FOUR));
+        replica().takeOut(entrance, _ -> true);
+
+        assertEquals(List.of("IPv6"), told(entrance.name()));
+        assertEquals(List.of("IPv4"), told(entrance.name() + ".ipv4"));
     }
 
     private static Pod pod(String name, String ip) {

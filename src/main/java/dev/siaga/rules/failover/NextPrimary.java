@@ -30,7 +30,7 @@ public final class NextPrimary {
         return s.quorum() instanceof Quorum.Reachable q
                         && q.holds(s.self())
                         && s.evidence().running(Member.Role.PRIMARY).isEmpty()
-                ? s.evidence().running(Member.Role.PROMOTING)
+                ? s.evidence().running(Member.Role.PROMOTING).filter(member -> !OtherDatabase.substitutes(s, member))
                 : Optional.empty();
     }
 }

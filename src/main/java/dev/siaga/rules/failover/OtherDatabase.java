@@ -6,7 +6,6 @@ import dev.siaga.rules.failover.Quorum.Reachable;
 import dev.siaga.rules.words.City;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A city runs another database than the estate's. Patroni makes an empty one when a cluster is installed again without
@@ -37,21 +36,6 @@ public final class OtherDatabase {
                 ? system.map(upgraded -> last.begunAnew(upgraded, primary.timeline(), primary.position()))
                         .orElse(last)
                 : last;
-    }
-
-    /** Whether the holder's primary may be a substitute: what writers send there would be lost. */
-    public static boolean awaitsWriters(Snapshot s) {
-        if (!(s.quorum() instanceof Reachable q)
-                || q.holder().isEmpty()
-                || q.epoch().isEmpty()) {
-            return false;
-        }
-        EpochRecord last = q.epoch().get();
-        return q.holds(s.self())
-                ? s.evidence().running(Member.Role.PRIMARY).stream()
-                        .anyMatch(own -> !counts(last, own.systemIdentifier(), own.position()))
-                : Stream.ofNullable(q.beacons().get(last.city()))
-                        .anyMatch(b -> b.role() == Beacon.Role.PRIMARY && !counts(last, b));
     }
 
     /** It doesn't wait for a successor: no primary is better than this one. */
@@ -140,7 +124,7 @@ public final class OtherDatabase {
     }
 
     /** Seen while it is being made, it never gets Patroni's lock, and no client comes there. */
-    private static boolean substitutes(EpochRecord last, Evidence own) {
+    static boolean substitutes(EpochRecord last, Evidence own) {
         return own.members().stream().anyMatch(m -> m instanceof Member.Stopped down && down.initializing())
                 || own.furthest()
                         .filter(member -> substitutes(last, member.systemIdentifier(), member.position()))

@@ -82,7 +82,7 @@ final class UpstreamDown {
     }
 
     /** Without a leader, each member streams from the primary. */
-    private static boolean streams(Evidence seen) {
+    static boolean streams(Evidence seen) {
         return seen.streaming()
                 .orElseGet(() ->
                         seen.members().stream().anyMatch(m -> m instanceof Member.Running runs && runs.streaming()));

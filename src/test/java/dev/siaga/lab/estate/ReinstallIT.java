@@ -3,6 +3,7 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
 import java.sql.SQLException;
@@ -46,11 +47,17 @@ class ReinstallIT extends FaultScenario {
         var data = DataFolders.of(running());
         var lost = new CityDatabase(running(), old());
         lost.remove();
+        running()
+                .until(
+                        "writers to be refused before another database answers",
+                        PATIENCE,
+                        () -> City.ALL.stream().allMatch(this::refusesWriters));
         lost.install(old());
         awaitDecision(List.of(old()), "Paused");
         awaitEmptyPrimary(old());
         RunningEstate.last(PATRONI_LOOPS);
         awaitDecision(others(), "UpstreamDown");
+        assertWritersStayAwayWithoutQuorum(others().getLast());
 
         faultBegins();
         patchPolicy("{\"paused\": false}");
@@ -79,7 +86,7 @@ class ReinstallIT extends FaultScenario {
         awaitDecision(City.ALL, REASON);
         assertEquals(epochBefore(), running().policies().epoch());
         for (City city : others()) {
-            assertEquals(List.of(), running().estate().led(city, "orders-rw"), "writers of " + city);
+            assertTrue(refusesWriters(city), "writers of " + city);
         }
         lost.remove();
         lost.letGoEverywhere();
@@ -171,6 +178,19 @@ class ReinstallIT extends FaultScenario {
         lost.install(next);
         judge(scenario, next, data);
         assertNull(status(next).orElseThrow().history().getFirst().lostBytes(), "nobody can know what was lost");
+    }
+
+    private void assertWritersStayAwayWithoutQuorum(City city) {
+        lab().cutOff(city.name());
+        awaitDecision(List.of(city), "QuorumUnreachable");
+        RunningEstate.last(Duration.ofSeconds(3));
+        assertTrue(refusesWriters(city), "writers of " + city);
+        lab().healAll();
+        awaitDecision(List.of(city), "UpstreamDown");
+    }
+
+    private boolean refusesWriters(City city) {
+        return running().estate().led(city, "orders-rw").isEmpty();
     }
 
     private void awaitEmptyPrimary(City city) {

@@ -96,9 +96,9 @@ class OtherDatabaseTest {
     void no_city_leads_its_writers_there() {
         for (City city : Given.CITIES) {
             Snapshot seen = reinstalled(city).snapshot();
-            assertTrue(OtherDatabase.awaitsWriters(seen), city.name());
+            assertTrue(Writers.refused(seen), city.name());
             assertEquals(SiagaLevel.SIAGA_1, Readiness.of(seen).level());
-            assertFalse(OtherDatabase.awaitsWriters(Given.in(city).snapshot()));
+            assertFalse(Writers.refused(Given.in(city).snapshot()));
         }
     }
 
@@ -106,14 +106,24 @@ class OtherDatabaseTest {
     void nor_while_patroni_does_not_tell_yet_which_database_it_is() {
         Given making = Given.in(JAKARTA).evidence(leading(member(Member.Role.PRIMARY, null, EMPTY)));
 
-        assertTrue(OtherDatabase.awaitsWriters(making.snapshot()));
+        assertTrue(Writers.refused(making.snapshot()));
+    }
+
+    @Test
+    void nor_while_it_is_promoted_after_a_restart() {
+        Snapshot seen = Given.in(JAKARTA)
+                .evidence(leading(member(Member.Role.PROMOTING, OTHER, EMPTY)))
+                .snapshot();
+
+        assertEquals(Optional.empty(), NextPrimary.here(seen));
+        assertTrue(Writers.refused(seen));
     }
 
     @Test
     void in_a_pause_or_a_dry_run_it_stays_primary_without_writers() {
         assertDecides("Hold Paused", reinstalled(JAKARTA).paused());
         assertDecides("Hold DryRun", reinstalled(JAKARTA).dryRun());
-        assertTrue(OtherDatabase.awaitsWriters(reinstalled(BANDUNG).paused().snapshot()));
+        assertTrue(Writers.refused(reinstalled(BANDUNG).paused().snapshot()));
     }
 
     @Test
