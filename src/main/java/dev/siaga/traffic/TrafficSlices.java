@@ -9,6 +9,7 @@ import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.NextPrimary;
+import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readers;
 import dev.siaga.rules.failover.Snapshot;
@@ -48,6 +49,11 @@ public class TrafficSlices {
     /** Makes the slices follow the estate as this city sees it. Answers the city that writers are led to, if any is known to write. */
     public Optional<City> follow(EstateRuntime estate) {
         Snapshot seen = estate.snapshot(Instant.now());
+        if (seen.estate().dryRun()
+                && seen.permit() instanceof Permit.Absent
+                && estate.reading().holder().isEmpty()) {
+            return Optional.empty(); // nobody would open again what is closed now
+        }
         List<Address> next = next(estate, seen);
         if (!next.isEmpty()) {
             slices.lead(entrance(estate, Entrances.WRITERS), next);

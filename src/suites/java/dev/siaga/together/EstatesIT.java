@@ -12,6 +12,7 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.quorum.CountsIT",
             "dev.siaga.quorum.SessionsIT",
             "dev.siaga.app.OperatorIT",
+            "dev.siaga.app.ClosedServicesIT",
             "dev.siaga.app.DeletionIT",
             "dev.siaga.traffic.PublicNamesIT",
             "dev.siaga.traffic.RoomIT",

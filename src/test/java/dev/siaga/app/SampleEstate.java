@@ -137,6 +137,8 @@ public record SampleEstate(KubernetesClient admin, String namespace) {
     String target(String name) {
         EndpointSlice slice = slice(name);
         return slice == null
+                        || slice.getEndpoints() == null
+                        || slice.getEndpoints().isEmpty()
                 ? "nowhere"
                 : slice.getEndpoints().getFirst().getAddresses().getFirst() + ":"
                         + slice.getPorts().getFirst().getPort();
