@@ -118,6 +118,12 @@ final class SimEstate {
         policies[city.index] = policy;
     }
 
+    /** In the policy of every city. */
+    void askToMove(int to, String id) {
+        Estate policy = scenario.policy(Optional.of(new Estate.Switchover(names.get(to), id)), false, false);
+        cities.forEach(city -> policyIn(city, policy));
+    }
+
     int cityAt(String host) {
         for (int i = 0; i < names.size(); i++) {
             if (PatroniPort.host(names.get(i).name()).equals(host)) {

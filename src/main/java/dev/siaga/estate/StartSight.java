@@ -17,7 +17,7 @@ public final class StartSight {
     private final OperatorClock clock;
     private final Map<String, Instant> ranAt = new HashMap<>();
     private final Map<String, Long> failingSince = new HashMap<>();
-    private final Set<String> failed = new HashSet<>();
+    private final Set<String> broken = new HashSet<>();
     private final Set<String> cloned = new HashSet<>();
     private Optional<Instant> turnedAt = Optional.empty();
 
@@ -38,9 +38,9 @@ public final class StartSight {
             if (member instanceof Member.Running) {
                 ranAt.put(member.name(), clock.now());
                 failingSince.remove(member.name());
-                failed.remove(member.name());
+                broken.remove(member.name());
             } else if (member.broken()) {
-                failed.add(member.name());
+                broken.add(member.name());
             }
             if (member.failedToStart()) {
                 failingSince.putIfAbsent(member.name(), clock.nanoTime());
@@ -69,6 +69,6 @@ public final class StartSight {
                                 Duration.ofNanos(clock.nanoTime() - failingSince.get(name)),
                                 Optional.ofNullable(ranAt.get(name))))
                         .toList(),
-                failed);
+                broken);
     }
 }

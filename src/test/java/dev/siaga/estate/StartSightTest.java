@@ -69,10 +69,10 @@ class StartSightTest {
 
     @Test
     void aFailedStartIsRememberedWithoutALeaderUntilTheMemberRuns() {
-        assertEquals(Set.of(), starts(STARTING).failed());
-        assertEquals(Set.of("db-1"), starts(FAILED).failed());
-        assertEquals(Set.of("db-1"), starts(STARTING).failed());
-        assertEquals(Set.of(), starts(REPLICA).failed());
+        assertEquals(Set.of(), starts(STARTING).broken());
+        assertEquals(Set.of("db-1"), starts(FAILED).broken());
+        assertEquals(Set.of("db-1"), starts(STARTING).broken());
+        assertEquals(Set.of(), starts(REPLICA).broken());
     }
 
     @ParameterizedTest
@@ -80,8 +80,8 @@ class StartSightTest {
     void aDatabaseThatBreaksIsRememberedButNotClonedForThat(String state, boolean broken) {
         assertEquals(List.of(), look(PRIMARY, new Member.Stopped("db-1", state, Optional.empty())));
 
-        assertEquals(broken, starts(STARTING).failed().contains("db-1"));
-        assertEquals(Set.of(), starts(REPLICA).failed());
+        assertEquals(broken, starts(STARTING).broken().contains("db-1"));
+        assertEquals(Set.of(), starts(REPLICA).broken());
     }
 
     private List<Starts.Failing> look(Member... members) {

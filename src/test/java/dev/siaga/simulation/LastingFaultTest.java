@@ -171,9 +171,7 @@ class LastingFaultTest {
     private static SimCity askToMoveFrom(Member primary) {
         SimEstate estate = primary.estate;
         SimCity to = estate.cities.get((primary.city.index + 1) % estate.cities.size());
-        var move = new Estate.Switchover(estate.names.get(to.index), "move");
-        Estate policy = estate.scenario.policy(Optional.of(move), false, false);
-        estate.cities.forEach(city -> estate.policyIn(city, policy));
+        estate.askToMove(to.index, "move");
         return to;
     }
 

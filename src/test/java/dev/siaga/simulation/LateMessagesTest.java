@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Quorum;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -52,9 +51,7 @@ class LateMessagesTest {
     }
 
     private static void move(SimEstate estate, int to) {
-        var wanted = new Estate.Switchover(estate.names.get(to), "to-" + to);
-        Estate policy = estate.scenario.policy(Optional.of(wanted), false, false);
-        estate.cities.forEach(city -> estate.policyIn(city, policy));
+        estate.askToMove(to, "to-" + to);
         long deadline = estate.world.now() + 120 * World.S;
         while (estate.world.failure().isEmpty() && estate.world.now() < deadline && holder(estate) != to) {
             estate.world.run(estate.world.now() + World.S);

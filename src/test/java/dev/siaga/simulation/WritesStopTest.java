@@ -78,9 +78,7 @@ class WritesStopTest {
     }
 
     private static void askToMove(SimEstate estate, SimCity old) {
-        var move = new Estate.Switchover(estate.names.get(next(estate, old)), "move");
-        Estate policy = estate.scenario.policy(Optional.of(move), false, false);
-        estate.cities.forEach(city -> estate.policyIn(city, policy));
+        estate.askToMove(next(estate, old), "move");
     }
 
     private static int next(SimEstate estate, SimCity old) {

@@ -33,7 +33,7 @@ final class Abstention {
     private static Optional<String> trouble(Snapshot s, Reachable q, EpochRecord last) {
         return last.receipts()
                 .leader(s.self())
-                .filter(s.starts().failed()::contains)
+                .filter(s.starts().broken()::contains)
                 .map(primary ->
                         primary + " has a broken database, and the cause may stop this city's other members too")
                 .or(() -> Optional.of("this city's API server is too slow, or its Patroni promotes no member")

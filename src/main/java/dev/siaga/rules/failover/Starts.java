@@ -11,9 +11,9 @@ import java.util.Set;
  *
  * @param turnedAt when this replica saw its city come to the permit's epoch; empty if that was before its time
  * @param failing those whose last start has failed, and that weren't cloned again for that in this epoch
- * @param failed those that haven't run since they were seen broken, with or without a leader, also while they try again
+ * @param broken those that haven't run since they were seen broken, with or without a leader, also while they try again
  */
-public record Starts(Optional<Instant> turnedAt, List<Failing> failing, Set<String> failed) {
+public record Starts(Optional<Instant> turnedAt, List<Failing> failing, Set<String> broken) {
     public static final Starts UNKNOWN = new Starts(Optional.empty(), List.of(), Set.of());
 
     /**
@@ -24,6 +24,6 @@ public record Starts(Optional<Instant> turnedAt, List<Failing> failing, Set<Stri
 
     public Starts {
         failing = List.copyOf(failing);
-        failed = Set.copyOf(failed);
+        broken = Set.copyOf(broken);
     }
 }

@@ -3,7 +3,10 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.City;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -61,16 +64,20 @@ class SynchronousIT extends WaitingCommitsScenario {
         var leader = running().estate().primary().orElseThrow();
         var database = Superuser.ask(leader, "SELECT oid FROM pg_database WHERE datname = 'postgres'");
         var file = Divergence.dataFolder(running(), leader).resolve("base", database, "PG_VERSION");
-        var version = Files.readString(file);
+        var version = ByteBuffer.wrap(Files.readAllBytes(file));
         City primary;
-        try {
-            faultBegins();
-            Files.writeString(file, "9\n");
-            Superuser.ask(
-                    leader, "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE datname = 'postgres'");
-            primary = takenOver("synchronous-sessions-refused");
-        } finally {
-            Files.writeString(file, version);
+        // Kept open, because Patroni may replace the folder before the version is put back.
+        try (var original = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            try {
+                faultBegins();
+                Files.writeString(file, "9\n");
+                Superuser.ask(
+                        leader,
+                        "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE datname = 'postgres'");
+                primary = takenOver("synchronous-sessions-refused");
+            } finally {
+                original.write(version);
+            }
         }
         assertEquals(primary, running().settle());
         assertEquals(List.of(), lost());
