@@ -19,8 +19,11 @@ public final class WrittenObjects {
         this.client = client;
     }
 
-    public void apply(String whole, HasMetadata part) {
-        keep(whole, client.client().resource(part).patch(Apply.AS_SIAGA));
+    /** Answers the part as it is then. */
+    public <T extends HasMetadata> T apply(String whole, T part) {
+        T applied = client.client().resource(part).patch(Apply.AS_SIAGA);
+        keep(whole, applied);
+        return applied;
     }
 
     /** A part that is as it should be already. */

@@ -204,8 +204,13 @@ class Slices {
         }
     }
 
+    /** An apply without addresses removes only Siaga's own. After a restore or an edit by hand they are another's. */
     private void apply(Entrance entrance, String name, Family family, List<Address> targets) {
-        written.apply(entrance.key(), SliceManifest.slice(entrance, name, family, targets));
+        var slice = written.apply(entrance.key(), SliceManifest.slice(entrance, name, family, targets));
+        if (targets.isEmpty()
+                && SliceManifest.targets(entrance, slice).findAny().isPresent()) {
+            empty(entrance, name);
+        }
     }
 
     /**

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ClosedServicesIT {
     private static final String BANDUNG = "10.20.254.10:5432";
     private static final String NOWHERE = "nowhere";
-    private static final String LEFT_BEHIND = """
+    private static final String RESTORED = """
             apiVersion: discovery.k8s.io/v1
             kind: EndpointSlice
             metadata: {name: orders-rw}
@@ -71,8 +71,8 @@ class ClosedServicesIT {
     }
 
     @Test
-    void what_an_earlier_installation_left_is_closed_but_not_in_a_dry_run() {
-        sample.admin().resource(LEFT_BEHIND).inNamespace(sample.namespace()).create();
+    void a_slice_from_a_backup_is_closed_but_not_in_a_dry_run() {
+        sample.admin().resource(RESTORED).inNamespace(sample.namespace()).create();
         dryRun(true);
         soon().until(() -> sample.policy("orders").get().getStatus().observedGeneration() == 2);
         sample.apply("jakarta", "bandung", "surabaya");
