@@ -11,8 +11,10 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpecBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +65,15 @@ class DisruptionBudgets {
         if (taken) {
             throw new Declined("somebody else's has this name, and selects none of these Pods: rename or delete it");
         }
-        return List.of(client.resource(budget(group, wanted, owner)).patch(Apply.AS_SIAGA));
+        return List.of(own.map(found -> replace(found, wanted))
+                .orElseGet(() -> client.resource(budget(group, wanted, owner)).patch(Apply.AS_SIAGA)));
+    }
+
+    /** An apply would keep what somebody has added, and a budget with both of its limits is refused. */
+    private PodDisruptionBudget replace(PodDisruptionBudget own, PodDisruptionBudgetSpec wanted) {
+        String patch = client.getKubernetesSerialization()
+                .asJson(List.of(Map.of("op", "replace", "path", "/spec", "value", wanted)));
+        return client.resource(own).patch(Apply.by(PatchType.JSON), patch);
     }
 
     /** Deletes the own budgets of an estate that no group wants any longer. */
@@ -91,10 +101,7 @@ class DisruptionBudgets {
         return Objects.equals(live.getMinAvailable(), wanted.getMinAvailable())
                 && Objects.equals(live.getMaxUnavailable(), wanted.getMaxUnavailable())
                 && Objects.equals(live.getUnhealthyPodEvictionPolicy(), wanted.getUnhealthyPodEvictionPolicy())
-                && live.getSelector() != null
-                && Objects.equals(
-                        live.getSelector().getMatchLabels(),
-                        wanted.getSelector().getMatchLabels());
+                && wanted.getSelector().equals(live.getSelector());
     }
 
     /** An instance of a service that doesn't work holds nothing, so a drain need not wait for it; a member may hold the data of the others. */

@@ -1,6 +1,7 @@
 package dev.siaga.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
@@ -23,8 +24,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Objects that were there before Siaga, and two that it would make for the same Pods. */
+/** Objects that were there before Siaga or that somebody edits, and two that it would make for the same Pods. */
 @QuarkusTest
 @TestProfile(WholeOperator.class)
 class OthersObjectsIT {
@@ -121,6 +124,28 @@ class OthersObjectsIT {
         soon("one budget for the instances", () -> ofServices().size() == 1);
         Patience.untilSteady(
                 "that it stays", TWO_TURNS, SOON, () -> ofServices().size() == 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"minAvailable\": 0, \"maxUnavailable\": null}",
+                "{\"selector\": {\"matchExpressions\": [{\"key\": \"none\", \"operator\": \"Exists\"}]}}"
+            })
+    void an_edit_of_siagas_own_budget_is_undone(String edit) {
+        sample.apply("orders", "jakarta", "bandung", "surabaya");
+        var budget = admin.policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace(sample.namespace())
+                .withName("orders-api-main");
+        soon("the budget", () -> budget.get() != null);
+        var wanted = budget.get().getSpec();
+
+        assertNotEquals(
+                wanted, budget.patch(MERGE, "{\"spec\": %s}".formatted(edit)).getSpec());
+
+        soon("its repair", () -> budget.get().getSpec().equals(wanted));
     }
 
     private List<String> ofServices() {
