@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,24 +49,23 @@ class ClosedServicesIT {
 
     @AfterEach
     void removeEstate() {
-        sample.policies().delete();
-        soon().until(() -> sample.policies().list().getItems().isEmpty());
+        sample.remove();
     }
 
     @Test
     void writers_and_readers_leave_an_empty_primary_and_return_to_the_estates() {
         sample.apply("jakarta", "bandung", "surabaya");
         sample.primary(etcd, 1, "bandung");
-        awaitBoth(BANDUNG);
+        sample.awaitLed(BANDUNG);
 
         String empty = sample.beacon("bandung", "PRIMARY")
                 .replace("\"7\"", "\"8\"")
                 .replace("\"position\":100", "\"position\":5");
         SampleEstate.quorum(etcd).put(sample.key().beaconKey("bandung"), empty);
-        awaitBoth(NOWHERE);
+        sample.awaitLed(NOWHERE);
 
         sample.primary(etcd, 1, "bandung");
-        awaitBoth(BANDUNG);
+        sample.awaitLed(BANDUNG);
     }
 
     @Test
@@ -90,11 +88,5 @@ class ClosedServicesIT {
     private void dryRun(boolean wanted) {
         sample.policy("orders")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"dryRun\": %s}}".formatted(wanted));
-    }
-
-    private void awaitBoth(String target) {
-        for (String service : List.of("orders-rw", "orders-ro")) {
-            soon().untilAsserted(() -> assertEquals(target, sample.target(service), service));
-        }
     }
 }

@@ -62,10 +62,7 @@ class OperatorIT {
 
     @AfterEach
     void removeEstate() {
-        sample.policies().delete();
-        await().ignoreException(NullPointerException.class)
-                .atMost(SOON)
-                .until(() -> sample.policies().list().getItems().isEmpty());
+        sample.remove();
     }
 
     @Test
@@ -184,12 +181,12 @@ class OperatorIT {
         sample.apply("orders", "jakarta", "bandung", "surabaya");
         sample.holder(quorum, 1, "bandung");
         quorum.put(sample.key().beaconKey("bandung"), sample.beacon("bandung", "PRIMARY"));
-        awaitWriter("10.20.254.10:5432");
+        sample.awaitLed("10.20.254.10:5432");
         assertOutlivesItsPolicy();
 
         sample.holder(quorum, 2, "surabaya");
         quorum.put(sample.key().beaconKey("surabaya"), sample.beacon("surabaya", "PRIMARY"));
-        awaitWriter("10.30.254.10:5432");
+        sample.awaitLed("10.30.254.10:5432");
 
         quorum.delete(sample.key().holderKey());
         await().atMost(SOON)
@@ -207,7 +204,7 @@ class OperatorIT {
         sample.apply("orders", "jakarta", "bandung", "surabaya");
         sample.holder(quorum, 1, "bandung");
         quorum.put(sample.key().beaconKey("bandung"), sample.beacon("bandung", "PRIMARY"));
-        awaitWriter("10.20.254.10:5432");
+        sample.awaitLed("10.20.254.10:5432");
         admin.resource(sample.slice("orders-rw")).edit(slice -> {
             slice.getMetadata().getLabels().put("edited", "by-hand");
             slice.getPorts().getFirst().setPort(6432);
@@ -219,22 +216,13 @@ class OperatorIT {
 
         quorum.put(sample.key().beaconKey("surabaya"), sample.beacon("surabaya", "PRIMARY"));
         sample.holder(quorum, 2, "surabaya");
-        awaitWriter("10.30.254.10:5432");
+        sample.awaitLed("10.30.254.10:5432");
         assertEquals(
                 "by-hand", sample.slice("orders-rw").getMetadata().getLabels().get("edited"));
     }
 
     private void follow() {
         traffic.follow(estates.find(sample.key()).orElseThrow());
-    }
-
-    private void awaitWriter(String target) {
-        await().ignoreException(NullPointerException.class)
-                .atMost(SOON)
-                .untilAsserted(() -> assertEquals(target, sample.target("orders-rw")));
-        await().ignoreException(NullPointerException.class)
-                .atMost(SOON)
-                .untilAsserted(() -> assertEquals(target, sample.target("orders-ro")));
     }
 
     /** Clients keep their address when the policy is deleted. */

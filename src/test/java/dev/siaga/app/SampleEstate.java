@@ -144,6 +144,19 @@ public record SampleEstate(KubernetesClient admin, String namespace) {
                         + slice.getPorts().getFirst().getPort();
     }
 
+    /** Until writers and readers are led there. */
+    void awaitLed(String target) {
+        for (String service : List.of("orders-rw", "orders-ro")) {
+            soon().untilAsserted(() -> assertEquals(target, target(service), service));
+        }
+    }
+
+    /** Deletes its policies, and waits until the operator has let them go. */
+    public void remove() {
+        policies().delete();
+        soon().until(() -> policies().list().getItems().isEmpty());
+    }
+
     public void awaitValid(String policy) {
         await().atMost(SOON)
                 .ignoreException(NullPointerException.class)

@@ -74,8 +74,7 @@ class CityCostIT {
 
     @AfterEach
     void removeEstate() {
-        sample.policies().delete();
-        soon().until(() -> sample.policies().list().getItems().isEmpty());
+        sample.remove();
         prometheus.close();
         page.close();
         Metrics.globalRegistry.remove(metrics);

@@ -95,8 +95,7 @@ class CityWatchIT {
 
     @AfterEach
     void removeEstate() {
-        sample.policies().delete();
-        soon().until(() -> sample.policies().list().getItems().isEmpty());
+        sample.remove();
     }
 
     @Test

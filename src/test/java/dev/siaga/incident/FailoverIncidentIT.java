@@ -51,8 +51,7 @@ class FailoverIncidentIT {
 
     @AfterEach
     void removeEstate() {
-        sample.policies().delete();
-        await().atMost(SOON).until(() -> sample.policies().list().getItems().isEmpty());
+        sample.remove();
     }
 
     @Test

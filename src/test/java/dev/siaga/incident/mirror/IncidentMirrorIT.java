@@ -96,8 +96,7 @@ class IncidentMirrorIT {
     @AfterEach
     void removeEstate() {
         city.close();
-        sample.policies().delete();
-        await().atMost(SOON).until(() -> sample.policies().list().getItems().isEmpty());
+        sample.remove();
     }
 
     @Test
