@@ -96,7 +96,7 @@ class OtherDatabaseTest {
     void no_city_leads_its_writers_there() {
         for (City city : Given.CITIES) {
             Snapshot seen = reinstalled(city).snapshot();
-            assertTrue(Writers.refused(seen), city.name());
+            assertEquals(Optional.of(JAKARTA), Writers.doubted(seen), city.name());
             assertEquals(SiagaLevel.SIAGA_1, Readiness.of(seen).level());
             assertFalse(Writers.refused(Given.in(city).snapshot()));
         }
@@ -106,7 +106,7 @@ class OtherDatabaseTest {
     void nor_while_patroni_does_not_tell_yet_which_database_it_is() {
         Given making = Given.in(JAKARTA).evidence(leading(member(Member.Role.PRIMARY, null, EMPTY)));
 
-        assertTrue(Writers.refused(making.snapshot()));
+        assertEquals(Optional.of(JAKARTA), Writers.doubted(making.snapshot()));
     }
 
     @Test
@@ -116,14 +116,16 @@ class OtherDatabaseTest {
                 .snapshot();
 
         assertEquals(Optional.empty(), NextPrimary.here(seen));
-        assertTrue(Writers.refused(seen));
+        assertEquals(Optional.of(JAKARTA), Writers.doubted(seen));
     }
 
     @Test
     void in_a_pause_or_a_dry_run_it_stays_primary_without_writers() {
         assertDecides("Hold Paused", reinstalled(JAKARTA).paused());
         assertDecides("Hold DryRun", reinstalled(JAKARTA).dryRun());
-        assertTrue(Writers.refused(reinstalled(BANDUNG).paused().snapshot()));
+        assertEquals(
+                Optional.of(JAKARTA),
+                Writers.doubted(reinstalled(BANDUNG).paused().snapshot()));
     }
 
     @Test
