@@ -150,11 +150,6 @@ public class Refusals {
         return last != null && nanoTime.getAsLong() - last.last() < time.toNanos();
     }
 
-    /** Whether it was refused, and so long ago that it is to be tried again. */
-    public boolean dueAgain(Whose whose, String what, Duration after) {
-        return known.containsKey(new Step(whose, what)) && !refusedWithin(whose, what, after);
-    }
-
     /** What is refused now, and won't pass by itself. */
     public List<Refusal> of(Whose whose) {
         forgetOld();

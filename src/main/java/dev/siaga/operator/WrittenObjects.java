@@ -2,6 +2,7 @@ package dev.siaga.operator;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,24 @@ public final class WrittenObjects {
         T applied = client.client().resource(part).patch(Apply.AS_SIAGA);
         keep(whole, applied);
         return applied;
+    }
+
+    /** Changes a part by a merge patch. False if there is no such object. */
+    public boolean merge(String whole, HasMetadata part, String patch) {
+        try {
+            keep(whole, client.client().resource(part).patch(Apply.by(PatchType.JSON_MERGE), patch));
+            return true;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether {@link #stands} looks at a part of this kind. */
+    public boolean has(String whole, Class<? extends HasMetadata> kind) {
+        return written.getOrDefault(whole, Map.of()).values().stream().anyMatch(kind::isInstance);
     }
 
     /** A part that is as it should be already. */

@@ -263,6 +263,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         estates.retire(key, policy.getMetadata().getUid());
         reports.forget(key);
         names.forget(key);
+        traffic.forget(key);
         return DeleteControl.defaultDelete();
     }
 

@@ -1,31 +1,45 @@
 package dev.siaga.traffic;
 
+import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.TrafficPlan.Address;
+import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WrittenObjects;
 import dev.siaga.traffic.SliceManifest.Family;
 import dev.siaga.traffic.Slices.Entrance;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Where a Service leads if this replica can't know it: another one wrote its slices, or the last write failed. */
+/** Where a Service leads if this replica can't know it: somebody else may have written its slices, or the last write failed. */
 final class FoundSlices {
-    private final WrittenObjects objects;
-    private final Map<Entrance, List<Address>> found = new ConcurrentHashMap<>();
+    private record Found(List<Address> targets, long at) {}
 
-    FoundSlices(WrittenObjects objects) {
+    private final WrittenObjects objects;
+    private final OperatorClock clock;
+    private final Map<Entrance, Found> found = new ConcurrentHashMap<>();
+
+    FoundSlices(WrittenObjects objects, OperatorClock clock) {
         this.objects = objects;
+        this.clock = clock;
     }
 
-    /** Asks the API server once, and again only after {@link #forget}. */
-    List<Address> targets(Entrance entrance) {
-        // Not computeIfAbsent: other estates would wait for this request.
-        List<Address> targets = Optional.ofNullable(found.get(entrance)).orElseGet(() -> read(entrance));
-        found.put(entrance, targets);
-        return targets;
+    /** Asks the API server, unless its last answer is younger than {@code trusted}. */
+    List<Address> targets(Entrance entrance, Duration trusted) {
+        // Not by compute: other estates would wait for this request.
+        Found last = found.get(entrance);
+        if (last == null || clock.nanoTime() - last.at() >= trusted.toNanos()) {
+            last = new Found(read(entrance), clock.nanoTime());
+            found.put(entrance, last);
+        }
+        return last.targets();
+    }
+
+    void forget(EstateKey estate) {
+        found.keySet().removeIf(entrance -> entrance.estate().equals(estate));
     }
 
     void forget(Entrance entrance) {

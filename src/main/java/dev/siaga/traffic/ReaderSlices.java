@@ -1,5 +1,6 @@
 package dev.siaga.traffic;
 
+import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Place;
 import dev.siaga.traffic.Slices.Entrance;
@@ -41,6 +42,10 @@ final class ReaderSlices {
         if (!still.isEmpty()) {
             slices.lead(entrance, still);
         }
+    }
+
+    void forget(EstateKey estate) {
+        members.keySet().removeIf(entrance -> entrance.estate().equals(estate));
     }
 
     private static Set<String> pods(List<Address> targets) {

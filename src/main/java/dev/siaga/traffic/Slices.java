@@ -5,20 +5,15 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.operator.AtOnce;
-import dev.siaga.operator.Declined;
+import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
 import dev.siaga.operator.WrittenObjects;
 import dev.siaga.traffic.SliceManifest.Family;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
-import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import jakarta.inject.Singleton;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,18 +33,6 @@ class Slices {
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
     private static final int UNPROCESSABLE = 422;
-    private static final PatchContext MERGE = new PatchContext.Builder()
-            .withPatchType(PatchType.JSON_MERGE)
-            .withFieldManager("siaga")
-            .build();
-
-    private static final ResourceDefinitionContext SLICE = new ResourceDefinitionContext.Builder()
-            .withGroup("discovery.k8s.io")
-            .withVersion("v1")
-            .withKind("EndpointSlice")
-            .withPlural("endpointslices")
-            .withNamespaced(true)
-            .build();
 
     /** A Service of an estate: its name after the estate's, and its one port. */
     record Entrance(EstateKey estate, String suffix, String portName, int port) {
@@ -61,34 +44,36 @@ class Slices {
             return "EndpointSlice " + name();
         }
 
-        private String key() {
+        String key() {
             return estate.namespace() + "/" + name();
         }
     }
 
     /**
      * What was written, or seen to stand, {@code at} a time. {@code first}: the family of the slice that is called as
-     * its Service, which it keeps for life. {@code second}: whether there may be addresses of the other family.
+     * its Service, which it keeps for life. {@code second}: whether there is a slice of the other family.
      */
-    private record Applied(List<Address> targets, Family first, boolean second, long at) {
-        Applied seen() {
-            return new Applied(targets, first, second, System.nanoTime());
+    private record Applied(Entrance entrance, List<Address> targets, Family first, boolean second, long at) {
+        Applied seen(long now) {
+            return new Applied(entrance, targets, first, second, now);
         }
     }
 
-    private final KubernetesClient client;
     private final WrittenObjects written;
+    private final EntranceServices services;
     private final FoundSlices unwritten;
     private final HostNames names;
     private final Refusals refusals;
     private final EstateRegistry estates;
+    private final OperatorClock clock;
     private final Map<String, Applied> applied = new ConcurrentHashMap<>();
 
-    Slices(KubernetesClient client, HostNames names, Refusals refusals, EstateRegistry estates) {
+    Slices(KubernetesClient client, HostNames names, Refusals refusals, EstateRegistry estates, OperatorClock clock) {
         this.estates = estates;
-        this.client = client;
+        this.clock = clock;
         this.written = new WrittenObjects(new AtOnce(client));
-        this.unwritten = new FoundSlices(written);
+        this.services = new EntranceServices(written);
+        this.unwritten = new FoundSlices(written, clock);
         this.refusals = refusals;
         this.names = names;
     }
@@ -111,9 +96,12 @@ class Slices {
         String service = "Service " + entrance.name();
         String slice = entrance.slice();
         Applied before = applied.get(entrance.key());
-        if (before != null && before.targets().equals(found) && stands(entrance, before)) {
-            if (refusals.dueAgain(whose, service, AGAIN)) {
-                refusals.guard(whose, service, () -> keepService(entrance));
+        if (before != null
+                && before.entrance().equals(entrance)
+                && before.targets().equals(found)
+                && stands(entrance, before)) {
+            if (!services.kept(entrance) && !refusals.refusedWithin(whose, service, AGAIN)) {
+                refusals.guard(whose, service, () -> services.keep(entrance));
             }
             return true;
         }
@@ -122,59 +110,71 @@ class Slices {
         }
         // Where the Service is there, its slice alone leads clients to the primary, and they wait for that.
         boolean leads = refusals.guard(whose, slice, () -> write(entrance, found));
-        refusals.guard(whose, service, () -> keepService(entrance));
+        refusals.guard(whose, service, () -> services.keep(entrance));
         return leads;
-    }
-
-    /** One that leads by other means than Siaga's slices is somebody's own: to rename its port could cut off its clients. */
-    private void keepService(Entrance entrance) {
-        Service wanted = SliceManifest.service(entrance);
-        Optional<Service> found = written.read(wanted);
-        Optional<String> hindrance = found.flatMap(Entrances::hindrance);
-        if (hindrance.isPresent()) {
-            throw new Declined(hindrance.get());
-        }
-        found.filter(service -> SliceManifest.holds(service, entrance))
-                .ifPresentOrElse(
-                        service -> written.keep(entrance.key(), service), () -> written.apply(entrance.key(), wanted));
     }
 
     /** Where a Service leads now. */
     List<Address> targets(Entrance entrance) {
         Applied before = applied.get(entrance.key());
-        return before != null ? before.targets() : unwritten.targets(entrance);
+        return before != null ? before.targets() : unwritten.targets(entrance, trusted());
     }
 
     private boolean stands(Entrance entrance, Applied before) {
-        if (System.nanoTime() - before.at()
-                < estates.crowd().stretched(REPAIR_EVERY).toNanos()) {
+        if (fresh(before)) {
             return true;
         }
         boolean stands = written.stands(entrance.key());
         if (stands) {
-            applied.put(entrance.key(), before.seen());
+            applied.put(entrance.key(), before.seen(clock.nanoTime()));
         }
         return stands;
     }
 
-    /** Takes addresses out, whichever replica put them in. */
+    private boolean fresh(Applied before) {
+        return clock.nanoTime() - before.at() < trusted().toNanos();
+    }
+
+    /** For how long what was written or read counts without another look. */
+    private Duration trusted() {
+        return estates.crowd().stretched(REPAIR_EVERY);
+    }
+
+    /** Takes addresses out, whoever put them in. For those that this replica wrote, no look comes first. */
     void takeOut(Entrance entrance, Predicate<Address> which) {
         Whose whose = entrance.estate().whose();
         if (refusals.refusedWithin(whose, entrance.slice(), AGAIN)) {
             return;
         }
-        List<Address> before = targets(entrance);
+        List<Address> before = Optional.ofNullable(applied.get(entrance.key()))
+                .filter(last -> fresh(last) || last.targets().stream().anyMatch(which))
+                .map(Applied::targets)
+                .orElseGet(() -> unwritten.targets(entrance, trusted()));
         List<Address> kept = before.stream().filter(which.negate()).toList();
         if (!kept.equals(before)) {
             refusals.guard(whose, entrance.slice(), () -> write(entrance, kept));
         }
     }
 
-    /** What isn't written whole is forgotten, so that all of it is written the next time. */
-    private void write(Entrance entrance, List<Address> targets) {
-        Applied before = applied.remove(entrance.key());
+    /** An estate of the same name may follow, in a new namespace without Services. */
+    void forget(EstateKey estate) {
+        applied.values().stream()
+                .map(Applied::entrance)
+                .filter(entrance -> entrance.estate().equals(estate))
+                .forEach(this::forget);
+        unwritten.forget(estate);
+    }
+
+    private void forget(Entrance entrance) {
+        applied.remove(entrance.key());
         written.forget(entrance.key());
         unwritten.forget(entrance);
+    }
+
+    /** What isn't written whole is forgotten, so that all of it is written the next time. */
+    private void write(Entrance entrance, List<Address> targets) {
+        Applied before = applied.get(entrance.key());
+        forget(entrance);
         Family first = writeFirst(
                 entrance,
                 targets,
@@ -182,12 +182,14 @@ class Slices {
                         ? before.first()
                         : targets.stream().findFirst().map(Family::of).orElse(Family.IPV4));
         List<Address> others = of(first.other(), targets);
-        if (!others.isEmpty()) {
-            apply(entrance, SliceManifest.second(entrance, first.other()), first.other(), others);
-        } else if (before == null || before.second()) {
-            empty(entrance, SliceManifest.second(entrance, first.other()));
+        String name = SliceManifest.second(entrance, first.other());
+        boolean second = !others.isEmpty();
+        if (second) {
+            apply(entrance, name, first.other(), others);
+        } else if (before == null || before.second() || !fresh(before)) {
+            second = empty(entrance, SliceManifest.slice(entrance, name, first.other(), others));
         }
-        applied.put(entrance.key(), new Applied(targets, first, !others.isEmpty(), System.nanoTime()));
+        applied.put(entrance.key(), new Applied(entrance, targets, first, second, clock.nanoTime()));
     }
 
     /** Answers the family that the slice has: of one that another replica has made, only the API server knows it. */
@@ -209,31 +211,13 @@ class Slices {
         var slice = written.apply(entrance.key(), SliceManifest.slice(entrance, name, family, targets));
         if (targets.isEmpty()
                 && SliceManifest.targets(entrance, slice).findAny().isPresent()) {
-            empty(entrance, name);
+            empty(entrance, slice);
         }
     }
 
-    /**
-     * Takes all addresses out of a slice, if there is one. Only a merge patch leaves it at that, and only an untyped
-     * object sends an empty list.
-     */
-    private void empty(Entrance entrance, String name) {
-        var emptied = new GenericKubernetesResourceBuilder()
-                .withApiVersion("discovery.k8s.io/v1")
-                .withKind("EndpointSlice")
-                .withNewMetadata()
-                .withName(name)
-                .withNamespace(entrance.estate().namespace())
-                .endMetadata()
-                .addToAdditionalProperties("endpoints", List.of())
-                .build();
-        try {
-            client.genericKubernetesResources(SLICE).resource(emptied).patch(MERGE);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-        }
+    /** False if there is no such slice: an apply would make one. */
+    private boolean empty(Entrance entrance, EndpointSlice slice) {
+        return written.merge(entrance.key(), slice, "{\"endpoints\": []}");
     }
 
     private static List<Address> of(Family family, List<Address> targets) {

@@ -2,6 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.city.PatroniMembers;
 import dev.siaga.estate.Entrances;
+import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.TrafficPlan.Address;
@@ -17,7 +18,6 @@ import dev.siaga.rules.failover.Writers;
 import dev.siaga.rules.words.City;
 import dev.siaga.traffic.Slices.Entrance;
 import jakarta.inject.Singleton;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public class TrafficSlices {
 
     /** Makes the slices follow the estate as this city sees it. Answers the city that writers are led to, if any is known to write. */
     public Optional<City> follow(EstateRuntime estate) {
-        Snapshot seen = estate.snapshot(Instant.now());
+        Snapshot seen = estate.snapshot(estate.clock().now());
         if (seen.estate().dryRun()
                 && seen.permit() instanceof Permit.Absent
                 && estate.reading().holder().isEmpty()) {
@@ -66,6 +66,12 @@ public class TrafficSlices {
         boolean led = leadWriters(estate, writer, lost);
         leadReaders(estate, seen, writer);
         return writing.filter(_ -> led);
+    }
+
+    /** Its policy is deleted. The Services stay as they are. */
+    public void forget(EstateKey estate) {
+        readers.forget(estate);
+        slices.forget(estate);
     }
 
     /** Whether they are led to this writer. */
@@ -91,7 +97,8 @@ public class TrafficSlices {
 
     /** Where readers could find an empty database: at another city's primary, or at an own member that doesn't run the estate's. */
     private Predicate<Address> doubted(EstateRuntime estate, Snapshot seen, List<Address> running) {
-        return address -> Writers.doubted(seen).stream()
+        Optional<City> holder = Writers.doubted(seen);
+        return address -> holder.stream()
                 .anyMatch(city -> city.equals(estate.self())
                         ? address.place().isPresent() && !running.contains(address)
                         : upstream(estate, city)

@@ -13,6 +13,8 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.quorum.SessionsIT",
             "dev.siaga.app.OperatorIT",
             "dev.siaga.app.ClosedServicesIT",
+            "dev.siaga.traffic.SlicesIT",
+            "dev.siaga.traffic.SliceRepairIT",
             "dev.siaga.app.DeletionIT",
             "dev.siaga.traffic.PublicNamesIT",
             "dev.siaga.traffic.RoomIT",

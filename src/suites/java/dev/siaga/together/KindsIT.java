@@ -11,7 +11,6 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.api.HostileResourcesIT",
             "dev.siaga.api.StoredObjectsIT",
             "dev.siaga.app.ApiConnectionsIT",
-            "dev.siaga.page.RightsIT",
-            "dev.siaga.traffic.SlicesIT"
+            "dev.siaga.page.RightsIT"
         })
 class KindsIT {}

@@ -1,87 +1,42 @@
 package dev.siaga.traffic;
 
+import static dev.siaga.estate.GivenEstate.JAKARTA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRegistry;
+import dev.siaga.app.WholeOperator;
+import dev.siaga.city.PatroniMembers;
+import dev.siaga.estate.GivenEstate;
+import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Place;
-import dev.siaga.lab.SingleCity;
 import dev.siaga.operator.AtOnce;
-import dev.siaga.operator.OperatorClock;
-import dev.siaga.operator.Refusals;
 import dev.siaga.operator.WrittenObjects;
+import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.Permit;
 import dev.siaga.traffic.SliceManifest.Family;
 import dev.siaga.traffic.Slices.Entrance;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.file.Path;
-import java.util.HashMap;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Against a real API server, with the operator's rights and no other. Names are answered by the test. */
-class SlicesIT {
-    private static final EstateKey ESTATE = new EstateKey("orders", "orders");
-    private static final Address FOUR = new Address("10.20.254.10", 5432);
-    private static final Address SIX = new Address("fd00:20::10", 5432);
+/** Which slices lead where. */
+@QuarkusTest
+@TestProfile(WholeOperator.class)
+class SlicesIT extends SliceScenario {
     private static final Address NAMED = new Address("db.bandung.example.org", 5432);
-
-    @TempDir
-    private static Path folder;
-
-    private static SingleCity city;
-    private static KubernetesClient operator;
-
-    private final Map<String, List<String>> zone = new HashMap<>();
-
-    @BeforeAll
-    static void install() {
-        city = SingleCity.start(folder);
-        city.prepareForOperator();
-        city.client()
-                .resource(new NamespaceBuilder()
-                        .withNewMetadata()
-                        .withName(ESTATE.namespace())
-                        .endMetadata()
-                        .build())
-                .create();
-        operator = new KubernetesClientBuilder()
-                .withConfig(new ConfigBuilder()
-                        .withAutoConfigure(false)
-                        .withMasterUrl(city.client().getMasterUrl().toString())
-                        .withCaCertData(city.client().getConfiguration().getCaCertData())
-                        .withOauthToken(city.serviceAccountToken("siaga-system", "siaga"))
-                        .build())
-                .build();
-    }
-
-    @AfterAll
-    static void stop() {
-        operator.close();
-        city.close();
-    }
 
     @Test
     void each_family_of_addresses_has_a_slice_of_its_own() {
@@ -144,10 +99,7 @@ class SlicesIT {
     void a_pod_of_the_city_is_on_its_node_and_what_the_user_has_made_of_the_service_stays() {
         Entrance entrance = entrance("local");
         replica().lead(entrance, List.of(FOUR));
-        city.client()
-                .services()
-                .inNamespace(ESTATE.namespace())
-                .withName(entrance.name())
+        service(entrance)
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"spec\": {\"type\": \"LoadBalancer\", \"externalTrafficPolicy\": \"Local\"}}");
@@ -161,11 +113,7 @@ class SlicesIT {
         Endpoint endpoint = slice(entrance.name()).orElseThrow().getEndpoints().getFirst();
         assertEquals("node-1", endpoint.getNodeName());
         assertEquals("orders-db-0", endpoint.getTargetRef().getName());
-        Service service = city.client()
-                .services()
-                .inNamespace(ESTATE.namespace())
-                .withName(entrance.name())
-                .get();
+        Service service = service(entrance).get();
         assertEquals("Local", service.getSpec().getExternalTrafficPolicy());
     }
 
@@ -178,7 +126,7 @@ class SlicesIT {
         assertTrue(written.stands("seen"));
         assertFalse(written.stands("another"));
 
-        var slices = city.client().discovery().v1().endpointSlices().inNamespace(ESTATE.namespace());
+        var slices = admin.discovery().v1().endpointSlices().inNamespace(estate.namespace());
         slices.withName(entrance.name()).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"endpoints\": []}");
         assertFalse(written.stands("seen"));
 
@@ -236,57 +184,35 @@ class SlicesIT {
         assertEquals(List.of("IPv4"), told(entrance.name() + ".ipv4"));
     }
 
-    private static Pod pod(String name, String ip) {
-        return city.client()
-                .getKubernetesSerialization()
+    /** A Pod keeps its address when its data is deleted. */
+    @ParameterizedTest
+    @CsvSource({"initializing new cluster, false", "starting, true"})
+    void readers_leave_a_member_of_the_primary_city_that_makes_an_empty_database(String state, boolean stay) {
+        Entrance entrance = entrance("ro");
+        Slices slices = replica();
+        slices.lead(entrance, List.of(member("db-0", "10.10.0.1")));
+        var jakarta = GivenEstate.of(estate, JAKARTA, clock);
+        GivenEstate.hears(
+                jakarta, Map.of("holder", GivenEstate.holder(JAKARTA, 1), "epoch", GivenEstate.epoch(JAKARTA, 1)));
+        jakarta.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(6)));
+        jakarta.observed(GivenEstate.look(clock.now(), false, new Member.Stopped("db-0", state, Optional.empty())));
+        var members = new PatroniMembers(operator, null) {
+            @Override
+            public Optional<List<Pod>> pods(LocalCity city) {
+                return Optional.of(List.of(SlicesIT.this.pod("db-0", "10.10.0.1")));
+            }
+        };
+
+        new TrafficSlices(slices, names(), members).follow(jakarta);
+
+        assertEquals(stay, told(entrance.name()).contains("10.10.0.1"));
+    }
+
+    private Pod pod(String name, String ip) {
+        return admin.getKubernetesSerialization()
                 .unmarshal(
                         "metadata: {name: %s, uid: b4c1}\nspec: {nodeName: node-1}\nstatus: {podIP: %s}"
                                 .formatted(name, ip),
                         Pod.class);
-    }
-
-    private static Address member(String pod, String ip) {
-        return new Address(ip, 5432, Optional.of(new Place("node-1", pod, "b4c1")));
-    }
-
-    private static Entrance entrance(String suffix) {
-        return new Entrance(ESTATE, suffix, "postgresql", 5432);
-    }
-
-    /** One that has just begun to lead. */
-    private Slices replica() {
-        return new Slices(
-                operator,
-                new HostNames(this::lookUp, Runnable::run, System::nanoTime),
-                new Refusals(new SimpleMeterRegistry()),
-                new EstateRegistry(operator, List.of(), OperatorClock.SYSTEM, "jakarta"));
-    }
-
-    private InetAddress[] lookUp(String host) throws UnknownHostException {
-        if (!zone.containsKey(host)) {
-            throw new UnknownHostException(host);
-        }
-        return zone.get(host).stream().map(InetAddress::ofLiteral).toArray(InetAddress[]::new);
-    }
-
-    /** The family of a slice and its addresses. */
-    private static List<String> told(String name) {
-        EndpointSlice slice = slice(name).orElseThrow();
-        return Stream.concat(
-                        Stream.of(slice.getAddressType()),
-                        Stream.ofNullable(slice.getEndpoints())
-                                .flatMap(List::stream)
-                                .flatMap(endpoint -> endpoint.getAddresses().stream()))
-                .toList();
-    }
-
-    private static Optional<EndpointSlice> slice(String name) {
-        return Optional.ofNullable(city.client()
-                .discovery()
-                .v1()
-                .endpointSlices()
-                .inNamespace(ESTATE.namespace())
-                .withName(name)
-                .get());
     }
 }
