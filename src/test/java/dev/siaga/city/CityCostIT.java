@@ -74,7 +74,8 @@ class CityCostIT {
 
     @AfterEach
     void removeEstate() {
-        sample.remove();
+        sample.policies().delete();
+        soon().until(() -> sample.policies().list().getItems().isEmpty());
         prometheus.close();
         page.close();
         Metrics.globalRegistry.remove(metrics);

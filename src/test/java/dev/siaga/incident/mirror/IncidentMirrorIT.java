@@ -96,7 +96,8 @@ class IncidentMirrorIT {
     @AfterEach
     void removeEstate() {
         city.close();
-        sample.remove();
+        sample.policies().delete();
+        await().atMost(SOON).until(() -> sample.policies().list().getItems().isEmpty());
     }
 
     @Test
