@@ -41,6 +41,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
     private final CityMetrics metrics;
     private final CostMetrics costs;
     private final Rush rush;
+    private final OwnEvents<CityCluster> events = new OwnEvents<>(this::forget);
 
     CityClusterReconciler(
             EstateRegistry estates,
@@ -66,7 +67,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     public List<EventSource<?, CityCluster>> prepareEventSources(EventSourceContext<CityCluster> context) {
-        return List.of(new OwnEvents<>(this::forget));
+        return List.of(events);
     }
 
     @Override
@@ -76,7 +77,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
                     .rescheduleAfter(estates.crowd().stretched(SOON));
         }
         Duration again = city.getStatus() != null && apart(city.getStatus()) ? LATER : AGAIN;
-        return followApart(city, context, this::turn)
+        return followApart(city, context, latest -> events.turn(latest, () -> turn(latest)))
                 .rescheduleAfter(estates.crowd().stretched(again));
     }
 

@@ -60,6 +60,10 @@ public class ServiceSLOReconciler extends SteadyReconciler<ServiceSLOStatus, Ser
 
     @Override
     protected UpdateControl<ServiceSLO> follow(ServiceSLO slo, Context<ServiceSLO> context) {
+        return events.turn(slo, () -> turn(slo));
+    }
+
+    private UpdateControl<ServiceSLO> turn(ServiceSLO slo) {
         return switch (SloMapping.map(slo)) {
             case SloMapping.Mapped.Unusable(String message) -> {
                 blind.looksAway(slo, Instant.now());
