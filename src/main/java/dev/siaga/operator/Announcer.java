@@ -20,7 +20,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -121,10 +120,7 @@ public class Announcer {
     private static boolean namespaceEnds(RuntimeException failure) {
         return failure instanceof KubernetesClientException e
                 && (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-                        || Stream.ofNullable(e.getStatus())
-                                .flatMap(status -> Stream.ofNullable(status.getDetails()))
-                                .flatMap(details -> details.getCauses().stream())
-                                .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason())));
+                        || Refusal.causes(e).anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason())));
     }
 
     private void create(Event event) {

@@ -2,10 +2,12 @@ package dev.siaga.operator;
 
 import dev.siaga.adapter.wire.FailureText;
 import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What wasn't done, and why, in the words of whoever refused it.
@@ -34,6 +36,12 @@ public record Refusal(String what, String why, boolean decided) {
                 .map(Status::getMessage)
                 .orElseGet(() ->
                         (FailureText.speaksOfTheWay(e) ? "no answer from the API server: " : "") + FailureText.of(e));
+    }
+
+    /** What the API server found wrong, for programs to read: its words may change. */
+    public static Stream<StatusCause> causes(KubernetesClientException e) {
+        return Optional.ofNullable(e.getStatus()).map(Status::getDetails).stream()
+                .flatMap(details -> details.getCauses().stream());
     }
 
     private static boolean answered(KubernetesClientException e) {

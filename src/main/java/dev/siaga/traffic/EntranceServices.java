@@ -2,6 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.estate.Entrances;
 import dev.siaga.operator.Declined;
+import dev.siaga.operator.Refusal;
 import dev.siaga.operator.WrittenObjects;
 import dev.siaga.traffic.Slices.Entrance;
 import io.fabric8.kubernetes.api.model.Service;
@@ -37,7 +38,7 @@ record EntranceServices(WrittenObjects written) {
 
     /** An apply removes only Siaga's own port. After a restore or an edit by hand, two would have the same name. */
     private static boolean duplicate(KubernetesClientException e) {
-        return String.valueOf(e.getMessage()).contains("Duplicate value");
+        return Refusal.causes(e).anyMatch(cause -> "FieldValueDuplicate".equals(cause.getReason()));
     }
 
     private static Optional<String> otherPort(Service found, Entrance entrance) {
