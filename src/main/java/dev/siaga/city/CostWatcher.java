@@ -6,6 +6,7 @@ import dev.siaga.api.v1alpha1.CityCosts;
 import dev.siaga.api.v1alpha1.CityService;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.Remembered;
 import dev.siaga.rules.watch.Costs;
 import dev.siaga.rules.watch.DayCosts;
 import dev.siaga.rules.watch.Measured;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** Learns what a day of the city costs: from OpenCost's metrics, or from a price list. */
@@ -35,7 +36,7 @@ class CostWatcher implements Watcher {
     private final CityValues values;
     private final EstatePods pods;
     private final PricedNodes priced;
-    private final Map<EstateKey, Known> known = new ConcurrentHashMap<>();
+    private final Remembered<AtomicReference<Known>> known = new Remembered<>(_ -> new AtomicReference<>());
 
     CostWatcher(CityValues values, EstatePods pods, PricedNodes priced) {
         this.values = values;
@@ -47,12 +48,12 @@ class CostWatcher implements Watcher {
     public void look(EstateRuntime estate, CityClusterSpec city) {
         CityCosts wanted = city.costs();
         if (wanted == null) {
-            known.remove(estate.key());
+            known.of(estate).set(null);
             estate.affairs().costing(Optional.empty());
             return;
         }
         Instant now = Instant.now();
-        Known before = known.get(estate.key());
+        Known before = known.of(estate).get();
         if (before != null
                 && before.asked().equals(wanted)
                 && before.at().plus(KNOWN_FOR).isAfter(now)) {
@@ -65,7 +66,7 @@ class CostWatcher implements Watcher {
                 .orElseGet(() -> Costs.unknown("its Pods aren't known yet"));
         estate.affairs().costing(Optional.of(costs));
         if (costs.day().isPresent()) {
-            known.put(estate.key(), new Known(wanted, now));
+            known.of(estate).set(new Known(wanted, now));
         }
     }
 

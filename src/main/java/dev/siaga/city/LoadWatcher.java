@@ -3,8 +3,8 @@ package dev.siaga.city;
 import dev.siaga.api.v1alpha1.CityCapacity;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.CapacityMapping;
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.Remembered;
 import dev.siaga.operator.DurationText;
 import dev.siaga.rules.traffic.Quantiles;
 import dev.siaga.rules.watch.Capacity;
@@ -14,10 +14,9 @@ import dev.siaga.rules.watch.Measured;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Measures the city's requests, and how fast they are answered. */
 @Singleton
@@ -28,10 +27,16 @@ class LoadWatcher implements Watcher {
     /** Without the last minutes, or a spike would soon be usual. */
     private static final String AVERAGE_OF_A_DAY = "avg_over_time((%s)[1d:5m] offset 10m)";
 
-    private record Usual(String query, Measured level, Instant at) {}
+    private record Usual(String query, Measured level, Instant at) {
+        boolean answers(String asked, Instant now) {
+            return query.equals(asked)
+                    && level instanceof Measured.Value
+                    && at.plus(USUAL_FOR).isAfter(now);
+        }
+    }
 
     private final CityValues values;
-    private final Map<EstateKey, Usual> usual = new ConcurrentHashMap<>();
+    private final Remembered<AtomicReference<Usual>> usual = new Remembered<>(_ -> new AtomicReference<>());
 
     LoadWatcher(CityValues values) {
         this.values = values;
@@ -73,15 +78,12 @@ class LoadWatcher implements Watcher {
     private Measured usual(EstateRuntime estate, CityCapacity wanted, Instant now) {
         String query =
                 Optional.ofNullable(wanted.usualQuery()).orElseGet(() -> AVERAGE_OF_A_DAY.formatted(wanted.query()));
-        return usual.compute(
-                        estate.key(),
-                        (_, known) -> known != null
-                                        && known.query().equals(query)
-                                        && known.level() instanceof Measured.Value
-                                        && known.at().plus(USUAL_FOR).isAfter(now)
-                                ? known
-                                : new Usual(query, ask(estate, wanted, query, now), now))
-                .level();
+        Usual known = usual.of(estate).get();
+        if (known == null || !known.answers(query, now)) {
+            known = new Usual(query, ask(estate, wanted, query, now), now);
+            usual.of(estate).set(known);
+        }
+        return known.level();
     }
 
     private Measured ask(EstateRuntime estate, CityCapacity wanted, String query, Instant now) {

@@ -118,6 +118,16 @@ public class EstateRegistry {
         return Optional.ofNullable(unusable.get(key));
     }
 
+    /** Whether the policy of this name is another one here: one of the two was deleted, and a watch is behind. */
+    public boolean knowsAnother(FailoverPolicy policy) {
+        return Optional.ofNullable(policies)
+                .map(known -> known.getStore().get(policy))
+                .filter(known -> !known.getMetadata()
+                        .getUid()
+                        .equals(policy.getMetadata().getUid()))
+                .isPresent();
+    }
+
     /** The policy is being deleted and its estate is handed back: it isn't taken up again under this uid. */
     public void retire(EstateKey key, String uid) {
         retired.add(uid);
@@ -128,6 +138,7 @@ public class EstateRegistry {
         unusable.remove(key);
         estates.computeIfPresent(key, (_, estate) -> {
             estate.stop();
+            estate.memory().end();
             followers.forEach(follower -> follower.leave(key, estate.local()));
             return null;
         });

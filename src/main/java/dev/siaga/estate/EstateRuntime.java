@@ -38,6 +38,7 @@ public final class EstateRuntime {
     private final Downtime downtime;
     private final WaySight ways = new WaySight();
     private final StreamSight streams;
+    private final EstateMemory memory = new EstateMemory();
 
     public EstateRuntime(EstateKey key, City self, EstateMapping.Mapped.Usable manifests, OperatorClock clock) {
         this.key = key;
@@ -126,6 +127,10 @@ public final class EstateRuntime {
     /** No thread touches the quorum or the permit of this estate any more. */
     public void stop() {
         stopped = true;
+    }
+
+    public EstateMemory memory() {
+        return memory;
     }
 
     public ReadinessSight readiness() {
@@ -271,13 +276,6 @@ public final class EstateRuntime {
         return reading().epoch().flatMap(e -> e.receipts().leader(self));
     }
 
-    /** For how long the primary's city hasn't been heard of, if its database was reached once, and hasn't been since. */
-    private Optional<Duration> holderLost() {
-        Duration silent = sight.holderSilentFor();
-        long since = clock.nanoTime() - silent.toNanos();
-        return reading().primary().filter(city -> ways.lost(city, since)).map(_ -> silent);
-    }
-
     public synchronized Snapshot snapshot(Instant now) {
         HighestEpoch.Known known = highest.known();
         return new Snapshot(
@@ -294,7 +292,7 @@ public final class EstateRuntime {
                 known.holder(),
                 lastReign.primary(permit()),
                 local().slot(),
-                streams.streams(evidence(), holderLost()),
+                streams.streams(evidence(), sight.holderLost(ways)),
                 seen.starts().starts(evidence()));
     }
 }

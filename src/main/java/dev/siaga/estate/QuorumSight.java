@@ -262,4 +262,11 @@ public final class QuorumSight {
     private Duration since(long nanos) {
         return Duration.ofNanos(clock.nanoTime() - nanos);
     }
+
+    /** For how long the primary's city hasn't been heard of, if its database was reached once, and hasn't been since. */
+    Optional<Duration> holderLost(WaySight ways) {
+        Duration silent = holderSilentFor();
+        long since = clock.nanoTime() - silent.toNanos();
+        return reading().primary().filter(city -> ways.lost(city, since)).map(_ -> silent);
+    }
 }

@@ -13,6 +13,11 @@ public final class ReadinessSight {
         course = Optional.of(now);
     }
 
+    /** Empty until something was told. */
+    public Optional<ReadinessCourse> course() {
+        return course;
+    }
+
     /** Where nothing was told yet, as by a replica that doesn't lead, it is as just seen. */
     public Readiness told(Snapshot seen) {
         return course.map(ReadinessCourse::told).orElseGet(() -> Readiness.of(seen));

@@ -3,6 +3,9 @@ package dev.siaga.placement;
 import static java.util.stream.Collectors.joining;
 
 import dev.siaga.api.v1alpha1.CityCluster;
+import dev.siaga.estate.EstateFollower;
+import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.Refusal;
@@ -37,7 +40,7 @@ import org.jboss.logging.Logger;
 
 /** Keeps the Pods of one group apart: keeps their budget, and evicts one that shares a place, if the decider says so. */
 @Singleton
-class GroupKeeper {
+class GroupKeeper implements EstateFollower {
     private static final Logger LOG = Logger.getLogger(GroupKeeper.class);
     private static final Optional<String> UNBUDGETED =
             Optional.of("its PodDisruptionBudget, which would keep the others at work, can't be written");
@@ -47,8 +50,8 @@ class GroupKeeper {
     private final Rooms rooms;
     private final Announcer announcer;
     private final Refusals refusals;
-    /** What was said of a group since its rule last held, by the budget's name. */
-    private final Map<String, Set<String>> told = new ConcurrentHashMap<>();
+    /** What was said of a group since its rule last held, by its estate and name. */
+    private final Map<EstateKey, Map<String, Set<String>>> told = new ConcurrentHashMap<>();
 
     GroupKeeper(
             KubernetesClient client, DisruptionBudgets budgets, Rooms rooms, Announcer announcer, Refusals refusals) {
@@ -71,6 +74,11 @@ class GroupKeeper {
         }
         tell(city, group, standing);
         return standing;
+    }
+
+    @Override
+    public void leave(EstateKey estate, LocalCity city) {
+        told.remove(estate);
     }
 
     private Standing step(
@@ -166,8 +174,8 @@ class GroupKeeper {
 
     /** Each thing is said once until the rule holds again, and each eviction. */
     private void tell(CityCluster city, Group group, Standing standing) {
-        Set<String> said =
-                told.computeIfAbsent(group.estate() + " " + group.name(), _ -> ConcurrentHashMap.newKeySet());
+        Set<String> said = told.computeIfAbsent(group.estate(), _ -> new ConcurrentHashMap<>())
+                .computeIfAbsent(group.name(), _ -> ConcurrentHashMap.newKeySet());
         String message = "%s: %s".formatted(group.name(), standing.message());
         if (standing.sound()) {
             if (!said.isEmpty()) {

@@ -1,8 +1,8 @@
 package dev.siaga.placement;
 
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.incident.desk.CauseReporter;
+import dev.siaga.estate.Remembered;
+import dev.siaga.incident.desk.EstateReporter;
 import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.placement.Repairs;
@@ -24,12 +24,12 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  */
 @Singleton
 class PlacementIncidents {
-    private final CauseReporter reporter;
+    private final EstateReporter reporter;
     private final Duration after;
-    private final Map<EstateKey, Set<String>> seen = new ConcurrentHashMap<>();
+    private final Remembered<Set<String>> seen = new Remembered<>(_ -> ConcurrentHashMap.newKeySet());
 
     PlacementIncidents(
-            CauseReporter reporter,
+            EstateReporter reporter,
             @ConfigProperty(name = "siaga.incident.crowded-after", defaultValue = "10M") Duration after) {
         this.reporter = reporter;
         this.after = after;
@@ -39,14 +39,14 @@ class PlacementIncidents {
     void judge(EstateRuntime estate, CityPlacement.Report report, Instant now) {
         Map<String, Standing> groups = new HashMap<>(report.services());
         report.members().ifPresent(members -> groups.put(CityPlacement.MEMBERS, members));
-        Set<String> known = seen.computeIfAbsent(estate.key(), _ -> ConcurrentHashMap.newKeySet());
+        Set<String> known = seen.of(estate);
         known.addAll(groups.keySet());
         known.forEach(group -> {
             Optional<Standing> standing = Optional.ofNullable(groups.get(group));
             if (standing.filter(s -> lasts(s, now)).isPresent()) {
-                reporter.declare(estate.key().namespace(), cause(estate, group, standing.get(), now));
+                reporter.declare(estate, cause(estate, group, standing.get(), now));
             } else if (standing.filter(s -> !s.sound() || !s.whole()).isEmpty()) {
-                reporter.calm(estate.key().namespace(), key(estate, group), now);
+                reporter.calm(estate, key(estate, group), now);
             }
         });
         known.retainAll(groups.keySet());

@@ -1,20 +1,19 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.Remembered;
 import dev.siaga.operator.Announcer;
 import dev.siaga.rules.failover.FailoverDecision;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** One Event for each change of decision, and for an obstacle only if it lasts. */
 final class DecisionEvents {
     private final Announcer announcer;
-    private final Map<EstateKey, ToldDecision> told = new ConcurrentHashMap<>();
-    private final Obstacles obstacles = new Obstacles();
+    private final Remembered<AtomicReference<ToldDecision>> told = new Remembered<>(_ -> new AtomicReference<>());
+    private final Remembered<Obstacles> obstacles = new Remembered<>(_ -> new Obstacles());
 
     DecisionEvents(Announcer announcer) {
         this.announcer = announcer;
@@ -26,10 +25,11 @@ final class DecisionEvents {
             FailoverDecision decision,
             Optional<String> obstacle,
             Instant now) {
-        Optional<String> lasting = obstacles.lasting(
-                estate.key(), decision.action(), obstacle, StandingBy.plannedWait(estate, decision), now);
+        Optional<String> lasting = obstacles
+                .of(estate)
+                .lasting(decision.action(), obstacle, StandingBy.plannedWait(estate, decision), now);
         ToldDecision event = ToldDecision.of(decision, lasting);
-        if (event.equals(told.put(estate.key(), event))) {
+        if (event.equals(told.of(estate).getAndSet(event))) {
             return;
         }
         String reason = decision.reason().word();
@@ -41,10 +41,5 @@ final class DecisionEvents {
         } else {
             announcer.normal(policy, reason, decision.message());
         }
-    }
-
-    void forget(EstateKey estate) {
-        told.remove(estate);
-        obstacles.forget(estate);
     }
 }

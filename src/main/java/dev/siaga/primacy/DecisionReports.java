@@ -1,8 +1,8 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.Remembered;
 import dev.siaga.incident.cause.EstateIncidents;
 import dev.siaga.incident.cause.FailoverIncidents;
 import dev.siaga.incident.cause.SituationIncidents;
@@ -14,9 +14,8 @@ import dev.siaga.rules.failover.Move;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
 
 /** Tells humans of a change of decision, once: one log line, one Event, the metrics; and of what calls for a human by an incident. */
@@ -30,7 +29,7 @@ class DecisionReports {
     private final SituationIncidents situations;
     private final LevelReports levels;
     private final MoveTraces traces;
-    private final Map<EstateKey, ToldDecision> told = new ConcurrentHashMap<>();
+    private final Remembered<AtomicReference<ToldDecision>> told = new Remembered<>(_ -> new AtomicReference<>());
     private final DecisionEvents events;
 
     DecisionReports(
@@ -65,21 +64,21 @@ class DecisionReports {
                 seen.estate().timing().recoveryTime(),
                 seen.now());
         traces.follow(estate, seen, decision, failovers);
-        incidents.judge(estate.key(), seen, decision);
+        incidents.judge(estate, seen, decision);
         situations.judge(estate, seen);
-        levels.report(policy, estate.key(), seen);
+        levels.report(policy, estate, seen);
         events.tell(policy, estate, decision, obstacle, seen.now());
         log(estate, seen, decision, obstacle);
     }
 
     private void log(EstateRuntime estate, Snapshot seen, FailoverDecision decision, Optional<String> obstacle) {
         ToldDecision now = ToldDecision.of(decision, obstacle);
-        ToldDecision before = told.put(estate.key(), now);
+        ToldDecision before = told.of(estate).getAndSet(now);
         if (now.equals(before)) {
             return;
         }
         if (before == null || before.reason() != now.reason()) {
-            metrics.decided(estate.key(), now.reason());
+            metrics.decided(estate, now.reason());
         }
         LOG.infof(
                 "estate=%s city=%s decision=%s reason=%s epoch=%d %s%s%s",
@@ -100,15 +99,5 @@ class DecisionReports {
 
     MoveHistory.Links linksOf(EstateRuntime estate, Move move) {
         return new MoveHistory.Links(traces.idOf(estate.key(), move), failovers.nameOf(estate.key(), move));
-    }
-
-    void forget(EstateKey estate) {
-        told.remove(estate);
-        events.forget(estate);
-        metrics.forget(estate);
-        failovers.forget(estate);
-        incidents.forget(estate);
-        levels.forget(estate);
-        traces.forget(estate);
     }
 }

@@ -9,6 +9,7 @@ import dev.siaga.estate.FirstLook;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.Errands;
+import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
@@ -102,7 +103,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
 
     @Override
     public List<EventSource<?, FailoverPolicy>> prepareEventSources(EventSourceContext<FailoverPolicy> context) {
-        return List.of(news.events(this::leadOutOfTurn));
+        return List.of(news.events(this::leadOutOfTurn), new OwnEvents<>(names::forget));
     }
 
     @Override
@@ -254,6 +255,10 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
 
     @Override
     public DeleteControl cleanup(FailoverPolicy policy, Context<FailoverPolicy> context) {
+        if (estates.knowsAnother(policy)) {
+            // Estate, permit and binding go by name: they may be the next policy's.
+            return DeleteControl.noFinalizerRemoval().rescheduleAfter(LATER);
+        }
         EstateKey key = EstateKey.of(policy);
         Optional<Duration> again = deletion.advance(policy);
         if (again.isPresent()) {
@@ -261,9 +266,6 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             return DeleteControl.noFinalizerRemoval().rescheduleAfter(again.get());
         }
         estates.retire(key, policy.getMetadata().getUid());
-        reports.forget(key);
-        names.forget(key);
-        traffic.forget(key);
         return DeleteControl.defaultDelete();
     }
 

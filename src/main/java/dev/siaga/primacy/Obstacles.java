@@ -1,6 +1,5 @@
 package dev.siaga.primacy;
 
-import dev.siaga.estate.EstateKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -8,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which obstacles are worth a warning. Most are not: a write meets the city's own renewal and is taken at the next try, or an act waits for
+ * Which obstacles of an estate are worth a warning. Most are not: a write meets the city's own renewal and is taken at the next try, or an act waits for
  * Patroni's next loop.
  */
 final class Obstacles {
@@ -18,15 +17,14 @@ final class Obstacles {
     private record Met(Instant first, Instant last) {}
 
     /** By act: other decisions may come between two tries. */
-    private final Map<EstateKey, Map<String, Met>> met = new ConcurrentHashMap<>();
+    private final Map<String, Met> acts = new ConcurrentHashMap<>();
 
     /**
      * The obstacle, if this act has met one at every try for a while.
      *
      * @param planned how long the act waits when all is well
      */
-    Optional<String> lasting(EstateKey estate, String act, Optional<String> obstacle, Duration planned, Instant now) {
-        Map<String, Met> acts = met.computeIfAbsent(estate, _ -> new ConcurrentHashMap<>());
+    Optional<String> lasting(String act, Optional<String> obstacle, Duration planned, Instant now) {
         if (obstacle.isEmpty()) {
             acts.remove(act);
             return obstacle;
@@ -37,9 +35,5 @@ final class Obstacles {
                 .orElse(now);
         acts.put(act, new Met(first, now));
         return obstacle.filter(_ -> !first.plus(planned).plus(LASTING).isAfter(now));
-    }
-
-    void forget(EstateKey estate) {
-        met.remove(estate);
     }
 }

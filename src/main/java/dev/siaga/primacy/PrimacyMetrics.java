@@ -72,6 +72,14 @@ class PrimacyMetrics {
     }
 
     void update(EstateRuntime estate, Snapshot seen) {
+        untilItEnds(estate, () -> measure(estate, seen));
+    }
+
+    private void untilItEnds(EstateRuntime estate, Runnable write) {
+        estate.memory().untilTheEnd(this, write, () -> forget(estate.key()));
+    }
+
+    private void measure(EstateRuntime estate, Snapshot seen) {
         if (!latest.containsKey(estate.key())) {
             expectMoves(estate.key());
         }
@@ -96,7 +104,8 @@ class PrimacyMetrics {
         }
     }
 
-    private void tell() {
+    /** One at a time: rows that were made before the last estate was forgotten would stay for ever. */
+    private synchronized void tell() {
         rows(epoch, r -> own(r, r.seen.highestEpoch()));
         rows(permit, r -> own(r, remaining(r.seen)));
         rows(quorum, r -> own(r, r.seen.quorum() instanceof Quorum.Reachable ? 1 : 0));
@@ -112,9 +121,9 @@ class PrimacyMetrics {
     }
 
     /** Counts a decision that differs from the one before: an estate whose decisions flap is one that something keeps from settling. */
-    void decided(EstateKey estate, Reason reason) {
-        registry.counter("siaga.decisions", tags(estate).and("reason", reason.word()))
-                .increment();
+    void decided(EstateRuntime estate, Reason reason) {
+        Tags tags = tags(estate.key()).and("reason", reason.word());
+        untilItEnds(estate, () -> registry.counter("siaga.decisions", tags).increment());
     }
 
     void forget(EstateKey estate) {

@@ -1,7 +1,9 @@
 package dev.siaga.quorum;
 
 import dev.siaga.adapter.etcd.EtcdClient;
+import dev.siaga.estate.EstateFollower;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.slo.CityCounts;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -10,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Hears what the cities of each estate count. It may wait for the quorum, within limits, and belongs on a thread that may. */
 @Singleton
-public class CountsHearing {
+public class CountsHearing implements EstateFollower {
 
     /** What the cities told of one ServiceSLO, by city, or why nothing can be heard. */
     public sealed interface Heard {
@@ -29,5 +31,10 @@ public class CountsHearing {
     public Heard hear(EstateKey estate, String slo, List<String> cities) {
         return ears.computeIfAbsent(estate, key -> new CityCountsReader(etcd, CityCountsWriter.prefix(key)))
                 .hear(slo, cities);
+    }
+
+    @Override
+    public void leave(EstateKey estate, LocalCity city) {
+        ears.remove(estate);
     }
 }

@@ -1,6 +1,5 @@
 package dev.siaga.traffic;
 
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WrittenObjects;
@@ -36,10 +35,6 @@ final class FoundSlices {
             found.put(entrance, last);
         }
         return last.targets();
-    }
-
-    void forget(EstateKey estate) {
-        found.keySet().removeIf(entrance -> entrance.estate().equals(estate));
     }
 
     void forget(Entrance entrance) {

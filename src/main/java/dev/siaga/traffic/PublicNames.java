@@ -45,7 +45,9 @@ public class PublicNames {
     private final ServiceRouting routing;
     private final Announcer announcer;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Map<EstateKey, Known> known = new ConcurrentHashMap<>();
+    /** By the policy's uid: an unusable one has no estate, and the next of its name has no DNSEndpoints yet. */
+    private final Map<String, Known> known = new ConcurrentHashMap<>();
+
     private final Set<EstateKey> underway = ConcurrentHashMap.newKeySet();
 
     PublicNames(DnsEndpoints endpoints, ServiceRouting routing, Announcer announcer) {
@@ -74,12 +76,12 @@ public class PublicNames {
 
     /** The last that is known; what the status says after a restart. Empty when no names are asked for and none are left. */
     public Optional<NamesStanding> standing(FailoverPolicy policy) {
-        Known last = known.get(EstateKey.of(policy));
+        Known last = known.get(policy.getMetadata().getUid());
         return last == null ? NamesStatus.read(policy) : last.standing();
     }
 
-    public void forget(EstateKey estate) {
-        known.remove(estate);
+    public void forget(FailoverPolicy policy) {
+        known.remove(policy.getMetadata().getUid());
     }
 
     private NameDecision decide(EstateRuntime estate) {
@@ -123,7 +125,7 @@ public class PublicNames {
     }
 
     private void submit(FailoverPolicy policy, EstateKey estate, Object wanted, Supplier<Optional<NamesStanding>> act) {
-        Known last = known.get(estate);
+        Known last = known.get(policy.getMetadata().getUid());
         if (last != null && last.fresh(wanted) || !underway.add(estate)) {
             return;
         }
@@ -140,7 +142,7 @@ public class PublicNames {
 
     private void learn(FailoverPolicy policy, EstateKey estate, Object wanted, Optional<NamesStanding> now) {
         Optional<NamesStanding> before = standing(policy);
-        known.put(estate, new Known(wanted, now, System.nanoTime()));
+        known.put(policy.getMetadata().getUid(), new Known(wanted, now, System.nanoTime()));
         if (now.equals(before)) {
             return;
         }

@@ -1,6 +1,5 @@
 package dev.siaga.traffic;
 
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Place;
 import dev.siaga.traffic.Slices.Entrance;
@@ -42,10 +41,6 @@ final class ReaderSlices {
         if (!still.isEmpty()) {
             slices.lead(entrance, still);
         }
-    }
-
-    void forget(EstateKey estate) {
-        members.keySet().removeIf(entrance -> entrance.estate().equals(estate));
     }
 
     private static Set<String> pods(List<Address> targets) {

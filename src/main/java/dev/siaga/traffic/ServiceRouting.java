@@ -39,7 +39,7 @@ public class ServiceRouting {
 
     private final EstateRegistry estates;
     private final ServiceWatch watch;
-    private final Slices slices;
+    private final EstateSlices slices;
     private final RouteReports reports;
     private final Lead lead;
     private final Refusals refusals;
@@ -51,7 +51,7 @@ public class ServiceRouting {
     ServiceRouting(
             EstateRegistry estates,
             ServiceWatch watch,
-            Slices slices,
+            EstateSlices slices,
             RouteReports reports,
             Lead lead,
             Refusals refusals,
@@ -128,8 +128,8 @@ public class ServiceRouting {
         }
         Entrance own = new Entrance(estate.key(), Entrances.local(service.name()), PORT, service.port());
         Entrance users = new Entrance(estate.key(), service.name(), PORT, service.port());
-        slices.lead(own, seen.ownMainFirst());
-        slices.lead(users, EstateRouting.entrance(route, seen, service.name(), estate.plan()));
+        slices.of(estate).lead(own, seen.ownMainFirst());
+        slices.of(estate).lead(users, EstateRouting.entrance(route, seen, service.name(), estate.plan()));
     }
 
     /** A route to a city that is none of the neighbours any more is forgotten. */

@@ -6,14 +6,13 @@ import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
 import dev.siaga.operator.WrittenObjects;
 import dev.siaga.traffic.SliceManifest.Family;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +21,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Services without a selector and the EndpointSlices behind them. Writes only what changed, also what somebody else
+ * An estate's Services without a selector and the EndpointSlices behind them. Writes only what changed, also what somebody else
  * did: it looks from time to time. Of a Service only the fields it needs, so that whoever else applies it may make it a
  * load balancer. They belong to nobody, so that clients keep their address when the policy is deleted.
  */
-@Singleton
-class Slices {
+final class Slices {
     private static final Duration REPAIR_EVERY = Duration.ofSeconds(30);
     /** What was refused is written again. */
     private static final Duration AGAIN = Duration.ofSeconds(2);
-
-    private static final int UNPROCESSABLE = 422;
 
     /** A Service of an estate: its name after the estate's, and its one port. */
     record Entrance(EstateKey estate, String suffix, String portName, int port) {
@@ -68,10 +64,10 @@ class Slices {
     private final OperatorClock clock;
     private final Map<String, Applied> applied = new ConcurrentHashMap<>();
 
-    Slices(KubernetesClient client, HostNames names, Refusals refusals, EstateRegistry estates, OperatorClock clock) {
+    Slices(AtOnce api, HostNames names, Refusals refusals, EstateRegistry estates, OperatorClock clock) {
         this.estates = estates;
         this.clock = clock;
-        this.written = new WrittenObjects(new AtOnce(client));
+        this.written = new WrittenObjects(api);
         this.services = new EntranceServices(written);
         this.unwritten = new FoundSlices(written, clock);
         this.refusals = refusals;
@@ -156,15 +152,6 @@ class Slices {
         }
     }
 
-    /** An estate of the same name may follow, in a new namespace without Services. */
-    void forget(EstateKey estate) {
-        applied.values().stream()
-                .map(Applied::entrance)
-                .filter(entrance -> entrance.estate().equals(estate))
-                .forEach(this::forget);
-        unwritten.forget(estate);
-    }
-
     private void forget(Entrance entrance) {
         applied.remove(entrance.key());
         written.forget(entrance.key());
@@ -198,7 +185,7 @@ class Slices {
             apply(entrance, entrance.name(), likely, of(likely, targets));
             return likely;
         } catch (KubernetesClientException e) {
-            if (e.getCode() != UNPROCESSABLE || !String.valueOf(e.getMessage()).contains("addressType")) {
+            if (Refusal.causes(e).noneMatch(cause -> "addressType".equals(cause.getField()))) {
                 throw e;
             }
             apply(entrance, entrance.name(), likely.other(), of(likely.other(), targets));

@@ -2,9 +2,9 @@ package dev.siaga.traffic;
 
 import dev.siaga.city.PatroniMembers;
 import dev.siaga.estate.Entrances;
-import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
+import dev.siaga.estate.Remembered;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Evidence;
@@ -34,14 +34,14 @@ import java.util.stream.Stream;
 public class TrafficSlices {
     private static final int POSTGRESQL = 5432;
 
-    private final Slices slices;
-    private final ReaderSlices readers;
+    private final EstateSlices slices;
+    private final Remembered<ReaderSlices> readers;
     private final HostNames names;
     private final PatroniMembers members;
 
-    TrafficSlices(Slices slices, HostNames names, PatroniMembers members) {
+    TrafficSlices(EstateSlices slices, HostNames names, PatroniMembers members) {
         this.slices = slices;
-        this.readers = new ReaderSlices(slices);
+        this.readers = new Remembered<>(estate -> new ReaderSlices(slices.of(estate)));
         this.names = names;
         this.members = members;
     }
@@ -56,7 +56,7 @@ public class TrafficSlices {
         }
         List<Address> next = next(estate, seen);
         if (!next.isEmpty()) {
-            slices.lead(entrance(estate, Entrances.WRITERS), next);
+            slices.of(estate).lead(entrance(estate, Entrances.WRITERS), next);
             return Optional.empty();
         }
         boolean lost = Writers.refused(seen);
@@ -68,30 +68,24 @@ public class TrafficSlices {
         return writing.filter(_ -> led);
     }
 
-    /** Its policy is deleted. The Services stay as they are. */
-    public void forget(EstateKey estate) {
-        readers.forget(estate);
-        slices.forget(estate);
-    }
-
     /** Whether they are led to this writer. */
     private boolean leadWriters(EstateRuntime estate, List<Address> writer, boolean lost) {
         Entrance entrance = entrance(estate, Entrances.WRITERS);
         if (writer.isEmpty()) {
-            slices.takeOut(entrance, lost ? _ -> true : left(estate));
+            slices.of(estate).takeOut(entrance, lost ? _ -> true : left(estate));
             return false;
         }
-        return slices.lead(entrance, writer);
+        return slices.of(estate).lead(entrance, writer);
     }
 
     private void leadReaders(EstateRuntime estate, Snapshot seen, List<Address> writer) {
         Entrance entrance = entrance(estate, Entrances.READERS);
         if (writer.isEmpty() || !inTouch(seen)) {
             List<Address> running = at(estate, Readers.running(seen));
-            readers.stay(entrance, running);
-            slices.takeOut(entrance, left(estate).or(doubted(estate, seen, running)));
+            readers.of(estate).stay(entrance, running);
+            slices.of(estate).takeOut(entrance, left(estate).or(doubted(estate, seen, running)));
         } else {
-            readers.lead(entrance, readers(estate, seen, writer));
+            readers.of(estate).lead(entrance, readers(estate, seen, writer));
         }
     }
 

@@ -12,6 +12,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.incident.ReturningCauseIT",
             "dev.siaga.incident.mirror.IncidentMirrorIT",
             "dev.siaga.incident.FailoverIncidentIT",
+            "dev.siaga.app.AppliedAgainIT",
             "dev.siaga.incident.RestoredIncidentIT",
             "dev.siaga.app.NeighbourIT"
         })

@@ -79,9 +79,9 @@ class EveryReasonTest {
                 .value();
     }
 
-    private static void counted(Reason reason) {
+    private void counted(Reason reason) {
         var registry = new SimpleMeterRegistry();
-        new PrimacyMetrics(registry).decided(GivenEstate.KEY, reason);
+        new PrimacyMetrics(registry).decided(estate, reason);
         assertEquals(
                 1,
                 registry.get("siaga.decisions")

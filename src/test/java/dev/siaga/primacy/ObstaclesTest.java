@@ -3,15 +3,12 @@ package dev.siaga.primacy;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ObstaclesTest {
-    private static final EstateKey ORDERS = new EstateKey("shop", "orders");
-
     private final Obstacles obstacles = new Obstacles();
 
     @Test
@@ -54,11 +51,11 @@ class ObstaclesTest {
 
     private boolean warns(String act, Duration planned, int second) {
         return obstacles
-                .lasting(ORDERS, act, Optional.of("the quorum did not take it"), planned, Instant.ofEpochSecond(second))
+                .lasting(act, Optional.of("the quorum did not take it"), planned, Instant.ofEpochSecond(second))
                 .isPresent();
     }
 
     private void done(String act, int second) {
-        obstacles.lasting(ORDERS, act, Optional.empty(), Duration.ZERO, Instant.ofEpochSecond(second));
+        obstacles.lasting(act, Optional.empty(), Duration.ZERO, Instant.ofEpochSecond(second));
     }
 }

@@ -131,10 +131,11 @@ class SliceRepairIT extends SliceScenario {
 
     @Test
     void the_next_estate_of_this_name_gets_its_service_at_once() {
+        EstateSlices all = ofAllEstates();
+        all.of(applied()).lead(entrance, List.of(FOUR));
         service(entrance).delete();
 
-        slices.forget(estate);
-        slices.lead(entrance, List.of(FOUR));
+        all.of(applied()).lead(entrance, List.of(FOUR));
 
         assertNotNull(service(entrance).get());
     }

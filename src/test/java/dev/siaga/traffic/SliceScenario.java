@@ -4,6 +4,8 @@ import dev.siaga.app.OperatorCity;
 import dev.siaga.app.SampleEstate;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Place;
 import dev.siaga.operator.Refusals;
@@ -57,8 +59,16 @@ abstract class SliceScenario {
 
     /** One that has just begun to lead. */
     Slices replica() {
-        return new Slices(
-                operator, names(), refusals, new EstateRegistry(operator, List.of(), clock, "jakarta"), clock);
+        return ofAllEstates().of(applied());
+    }
+
+    EstateSlices ofAllEstates() {
+        return new EstateSlices(operator, names(), refusals, new EstateRegistry(operator, List.of(), clock, "jakarta"));
+    }
+
+    /** The estate of a policy that was just applied. */
+    EstateRuntime applied() {
+        return GivenEstate.of(estate, GivenEstate.JAKARTA, clock);
     }
 
     HostNames names() {

@@ -189,9 +189,9 @@ class SlicesIT extends SliceScenario {
     @CsvSource({"initializing new cluster, false", "starting, true"})
     void readers_leave_a_member_of_the_primary_city_that_makes_an_empty_database(String state, boolean stay) {
         Entrance entrance = entrance("ro");
-        Slices slices = replica();
-        slices.lead(entrance, List.of(member("db-0", "10.10.0.1")));
-        var jakarta = GivenEstate.of(estate, JAKARTA, clock);
+        EstateSlices slices = ofAllEstates();
+        var jakarta = applied();
+        slices.of(jakarta).lead(entrance, List.of(member("db-0", "10.10.0.1")));
         GivenEstate.hears(
                 jakarta, Map.of("holder", GivenEstate.holder(JAKARTA, 1), "epoch", GivenEstate.epoch(JAKARTA, 1)));
         jakarta.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(6)));

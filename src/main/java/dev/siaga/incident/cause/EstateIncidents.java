@@ -1,6 +1,7 @@
 package dev.siaga.incident.cause;
 
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRuntime;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Standstill;
@@ -34,16 +35,15 @@ public class EstateIncidents {
     }
 
     /** What the policy wants a human to decide is told at once; what may pass by itself, when it hasn't. */
-    public void judge(EstateKey estate, Snapshot seen, FailoverDecision decision) {
+    public void judge(EstateRuntime estate, Snapshot seen, FailoverDecision decision) {
+        EstateKey name = estate.key();
         Instant now = seen.now();
-        causes.follow(
-                estate, EstateCauses.quorumKey(estate, seen), EstateCauses.quorum(estate, seen), silentAfter, now);
-        causes.follow(estate, EstateCauses.fenceKey(estate, seen), EstateCauses.fence(estate, seen), unsoundAfter, now);
-        causes.follow(
-                estate, EstateCauses.commitsKey(estate, seen), EstateCauses.commits(estate, seen), silentAfter, now);
-        Optional<Cause> held = EstateCauses.held(estate, seen, decision);
+        causes.follow(estate, EstateCauses.quorumKey(name, seen), EstateCauses.quorum(name, seen), silentAfter, now);
+        causes.follow(estate, EstateCauses.fenceKey(name, seen), EstateCauses.fence(name, seen), unsoundAfter, now);
+        causes.follow(estate, EstateCauses.commitsKey(name, seen), EstateCauses.commits(name, seen), silentAfter, now);
+        Optional<Cause> held = EstateCauses.held(name, seen, decision);
         Duration patience = patience(Standstill.of(seen, decision));
-        EstateCauses.heldKeys(estate, seen)
+        EstateCauses.heldKeys(name, seen)
                 .forEach(key -> causes.follow(
                         estate, key, held.filter(cause -> cause.key().equals(key)), patience, now));
     }
@@ -54,9 +54,5 @@ public class EstateIncidents {
             case WRITES_BY_POLICY -> Duration.ZERO;
             case GUARD -> unguardedAfter;
         };
-    }
-
-    public void forget(EstateKey estate) {
-        causes.forget(estate);
     }
 }

@@ -49,6 +49,18 @@ public class FailoverIncidents {
             Function<Move, Optional<String>> traceOf,
             Duration recoveryTime,
             Instant now) {
+        Function<Move, Optional<Cause>> causeOf =
+                move -> cause(estate.key(), estate.self(), move, traceOf.apply(move), recoveryTime, now);
+        estate.memory()
+                .untilTheEnd(this, () -> tell(estate, newest, recorded, causeOf, now), () -> forget(estate.key()));
+    }
+
+    private void tell(
+            EstateRuntime estate,
+            int newest,
+            Function<Move, Optional<String>> recorded,
+            Function<Move, Optional<Cause>> causeOf,
+            Instant now) {
         List<Move> moves = estate.reading().moves();
         List<Move> before = known.put(estate.key(), moves);
         if (moves.equals(before)) {
@@ -61,8 +73,7 @@ public class FailoverIncidents {
             recorded.apply(move)
                     .ifPresentOrElse(
                             name -> reporter.recall(namespace, key, name),
-                            () -> cause(estate.key(), estate.self(), move, traceOf.apply(move), recoveryTime, now)
-                                    .ifPresent(cause -> reporter.declare(namespace, cause)));
+                            () -> causeOf.apply(move).ifPresent(cause -> reporter.declare(namespace, cause)));
         }
         for (Move move : moves) {
             observation(estate.self(), move)

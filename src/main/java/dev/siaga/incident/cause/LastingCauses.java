@@ -1,7 +1,8 @@
 package dev.siaga.incident.cause;
 
-import dev.siaga.estate.EstateKey;
-import dev.siaga.incident.desk.CauseReporter;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.Remembered;
+import dev.siaga.incident.desk.EstateReporter;
 import dev.siaga.rules.incident.Cause;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -13,25 +14,25 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Tells of causes that last, and of their end when that lasts as well: one good answer is luck. */
 @Singleton
 class LastingCauses {
-    private final CauseReporter reporter;
-    private final Map<EstateKey, Map<String, Standing>> standing = new ConcurrentHashMap<>();
+    private final EstateReporter reporter;
+    private final Remembered<Map<String, Standing>> standing = new Remembered<>(_ -> new ConcurrentHashMap<>());
 
     /** Since when a cause is seen, or not, without a break. */
     private record Standing(boolean seen, Instant since) {}
 
-    LastingCauses(CauseReporter reporter) {
+    LastingCauses(EstateReporter reporter) {
         this.reporter = reporter;
     }
 
-    void follow(EstateKey estate, String key, Optional<Cause> cause, Duration atLeast, Instant now) {
+    void follow(EstateRuntime estate, String key, Optional<Cause> cause, Duration atLeast, Instant now) {
         follow(estate, key, cause, atLeast, Instant.MIN, now);
     }
 
     /** What is seen since no later than {@code told} is told by another incident already. */
-    void follow(EstateKey estate, String key, Optional<Cause> cause, Duration atLeast, Instant told, Instant now) {
+    void follow(EstateRuntime estate, String key, Optional<Cause> cause, Duration atLeast, Instant told, Instant now) {
         switch (judge(estate, key, cause.isPresent(), atLeast, told, now)) {
-            case DECLARE -> reporter.declare(estate.namespace(), cause.orElseThrow());
-            case CALM -> reporter.calm(estate.namespace(), key, now);
+            case DECLARE -> reporter.declare(estate, cause.orElseThrow());
+            case CALM -> reporter.calm(estate, key, now);
             case NOTHING -> {}
         }
     }
@@ -42,8 +43,8 @@ class LastingCauses {
         CALM
     }
 
-    Say judge(EstateKey estate, String key, boolean seen, Duration atLeast, Instant told, Instant now) {
-        Instant since = standing.computeIfAbsent(estate, _ -> new ConcurrentHashMap<>())
+    Say judge(EstateRuntime estate, String key, boolean seen, Duration atLeast, Instant told, Instant now) {
+        Instant since = standing.of(estate)
                 .compute(key, (_, known) -> known != null && known.seen() == seen ? known : new Standing(seen, now))
                 .since();
         if (Duration.between(since, now).compareTo(atLeast) < 0 || seen && !since.isAfter(told)) {
@@ -53,12 +54,7 @@ class LastingCauses {
     }
 
     /** Nobody can say whether it is there: what was seen before has not lasted, and has not ended. */
-    void lostSight(EstateKey estate, String key) {
-        Optional.ofNullable(standing.get(estate))
-                .ifPresent(causes -> causes.computeIfPresent(key, (_, known) -> known.seen() ? null : known));
-    }
-
-    void forget(EstateKey estate) {
-        standing.remove(estate);
+    void lostSight(EstateRuntime estate, String key) {
+        standing.of(estate).computeIfPresent(key, (_, known) -> known.seen() ? null : known);
     }
 }

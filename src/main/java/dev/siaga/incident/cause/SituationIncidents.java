@@ -30,14 +30,9 @@ public class SituationIncidents {
                     switch (row) {
                         case Row.Seen(var cause, boolean blind, var told) ->
                             causes.follow(
-                                    estate.key(),
-                                    key,
-                                    Optional.of(cause),
-                                    blind ? blindAfter : after,
-                                    told,
-                                    seen.now());
-                        case Row.Over _ -> causes.follow(estate.key(), key, Optional.empty(), after, seen.now());
-                        case Row.Open _ -> causes.lostSight(estate.key(), key);
+                                    estate, key, Optional.of(cause), blind ? blindAfter : after, told, seen.now());
+                        case Row.Over _ -> causes.follow(estate, key, Optional.empty(), after, seen.now());
+                        case Row.Open _ -> causes.lostSight(estate, key);
                     }
                 }));
     }

@@ -3,7 +3,7 @@ package dev.siaga.incident.notice;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRegistry;
+import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Announcer;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readiness;
@@ -17,9 +17,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
@@ -31,37 +29,28 @@ public class LevelReports {
 
     private final Announcer announcer;
     private final LevelPost post;
-    private final EstateRegistry estates;
     private final Duration calmAfter;
-    private final Map<EstateKey, ReadinessCourse> courses = new ConcurrentHashMap<>();
 
     LevelReports(
             Announcer announcer,
             LevelPost post,
-            EstateRegistry estates,
             @ConfigProperty(name = "siaga.level.better-after", defaultValue = "10S") Duration calmAfter) {
         this.announcer = announcer;
         this.post = post;
-        this.estates = estates;
         this.calmAfter = calmAfter;
     }
 
-    public void report(FailoverPolicy policy, EstateKey estate, Snapshot seen) {
+    public void report(FailoverPolicy policy, EstateRuntime estate, Snapshot seen) {
         ReadinessCourse before =
-                courses.computeIfAbsent(estate, _ -> remembered(policy, Readiness.of(seen), seen.now()));
+                estate.readiness().course().orElseGet(() -> remembered(policy, Readiness.of(seen), seen.now()));
         ReadinessCourse now = before.seen(seen, calmAfter);
-        courses.put(estate, now);
-        estates.find(estate).ifPresent(runtime -> runtime.readiness().tell(now));
-        LevelChange change = change(estate, seen, before.told().level(), now);
+        estate.readiness().tell(now);
+        LevelChange change = change(estate.key(), seen, before.told().level(), now);
         if (change.level() != change.before()) {
             tell(policy, change, speaks(seen));
         } else if (change.level() != SiagaLevel.NORMAL && speaks(seen)) {
             post.affirm(change, seen.now());
         }
-    }
-
-    public void forget(EstateKey estate) {
-        courses.remove(estate);
     }
 
     /** After a restart only what has changed since is news. */

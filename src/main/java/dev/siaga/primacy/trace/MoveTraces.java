@@ -5,6 +5,7 @@ import dev.siaga.adapter.tracing.MoveTracer;
 import dev.siaga.adapter.tracing.Passage;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.Remembered;
 import dev.siaga.incident.cause.FailoverIncidents;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.Move;
@@ -18,7 +19,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /** Traces moves of the primary, where somebody collects traces. Whatever goes wrong here is logged, and nobody's trouble. */
@@ -27,7 +27,7 @@ public class MoveTraces {
     private static final Logger LOG = Logger.getLogger(MoveTraces.class);
 
     private final MoveTracer tracer;
-    private final Map<EstateKey, MoveCourse> courses = new ConcurrentHashMap<>();
+    private final Remembered<MoveCourse> courses = new Remembered<>(estate -> new MoveCourse(estate.self()));
 
     MoveTraces(MoveTracer tracer) {
         this.tracer = tracer;
@@ -41,7 +41,7 @@ public class MoveTraces {
     /** The same of the move that is under way. */
     public Optional<String> underway(EstateRuntime estate) {
         return tracer.on()
-                ? course(estate).underway(estate.reading().moves()).flatMap(move -> idOf(estate.key(), move))
+                ? courses.of(estate).underway(estate.reading().moves()).flatMap(move -> idOf(estate.key(), move))
                 : Optional.empty();
     }
 
@@ -50,7 +50,7 @@ public class MoveTraces {
             return;
         }
         try {
-            MoveCourse course = course(estate);
+            MoveCourse course = courses.of(estate);
             synchronized (course) {
                 course.follow(sight(estate, seen, decision), context(estate, seen, incidents))
                         .forEach(told -> tell(estate.key(), told));
@@ -63,19 +63,11 @@ public class MoveTraces {
     /** This city's writers are led to that city. */
     public void led(EstateRuntime estate, City to) {
         if (tracer.on()) {
-            MoveCourse course = course(estate);
+            MoveCourse course = courses.of(estate);
             synchronized (course) {
                 course.led(to, estate.clock().now());
             }
         }
-    }
-
-    public void forget(EstateKey estate) {
-        courses.remove(estate);
-    }
-
-    private MoveCourse course(EstateRuntime estate) {
-        return courses.computeIfAbsent(estate.key(), _ -> new MoveCourse(estate.self()));
     }
 
     private static MoveCourse.Sight sight(EstateRuntime estate, Snapshot seen, FailoverDecision decision) {

@@ -1,16 +1,19 @@
 package dev.siaga.incident.cause;
 
-import static dev.siaga.estate.GivenEstate.KEY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.GivenEstate;
 import dev.siaga.incident.cause.LastingCauses.Say;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LastingCausesTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
+    private final EstateRuntime estate = GivenEstate.heard(Map.of());
     private final LastingCauses causes = new LastingCauses(null);
 
     @Test
@@ -32,7 +35,7 @@ class LastingCausesTest {
     @Test
     void whatIsOutOfSightForAWhileHasNotLasted() {
         assertEquals(Say.NOTHING, at(0, true));
-        causes.lostSight(KEY, "a");
+        causes.lostSight(estate, "a");
         assertEquals(Say.NOTHING, at(61, true));
         assertEquals(Say.DECLARE, at(121, true));
     }
@@ -40,7 +43,7 @@ class LastingCausesTest {
     @Test
     void whatIsOutOfSightHasNotComeBack() {
         assertEquals(Say.NOTHING, at(0, false));
-        causes.lostSight(KEY, "a");
+        causes.lostSight(estate, "a");
         assertEquals(Say.CALM, at(60, false));
     }
 
@@ -48,13 +51,13 @@ class LastingCausesTest {
     void whatBeganWhenAnotherIncidentToldItIsNotToldAgain() {
         Instant told = NOON.plusSeconds(10);
 
-        assertEquals(Say.NOTHING, causes.judge(KEY, "a", true, Duration.ZERO, told, NOON.plusSeconds(10)));
-        assertEquals(Say.NOTHING, causes.judge(KEY, "a", true, Duration.ZERO, told, NOON.plusSeconds(9000)));
-        assertEquals(Say.CALM, causes.judge(KEY, "a", false, Duration.ZERO, told, NOON.plusSeconds(9001)));
-        assertEquals(Say.DECLARE, causes.judge(KEY, "a", true, Duration.ZERO, told, NOON.plusSeconds(9002)));
+        assertEquals(Say.NOTHING, causes.judge(estate, "a", true, Duration.ZERO, told, NOON.plusSeconds(10)));
+        assertEquals(Say.NOTHING, causes.judge(estate, "a", true, Duration.ZERO, told, NOON.plusSeconds(9000)));
+        assertEquals(Say.CALM, causes.judge(estate, "a", false, Duration.ZERO, told, NOON.plusSeconds(9001)));
+        assertEquals(Say.DECLARE, causes.judge(estate, "a", true, Duration.ZERO, told, NOON.plusSeconds(9002)));
     }
 
     private Say at(int second, boolean seen) {
-        return causes.judge(KEY, "a", seen, Duration.ofMinutes(1), Instant.MIN, NOON.plusSeconds(second));
+        return causes.judge(estate, "a", seen, Duration.ofMinutes(1), Instant.MIN, NOON.plusSeconds(second));
     }
 }

@@ -1,0 +1,21 @@
+package dev.siaga.estate;
+
+import java.util.function.Function;
+
+/**
+ * One value for each estate, in that estate's {@link EstateMemory}.
+ *
+ * @param <T> what is remembered
+ */
+public final class Remembered<T> {
+    private final Function<EstateRuntime, T> first;
+
+    /** @param first makes an estate's value. If two threads do so at once, both get the same one */
+    public Remembered(Function<EstateRuntime, T> first) {
+        this.first = first;
+    }
+
+    public T of(EstateRuntime estate) {
+        return estate.memory().value(this, () -> first.apply(estate));
+    }
+}
