@@ -24,6 +24,7 @@ import dev.siaga.rules.incident.IncidentDecider;
 import dev.siaga.rules.incident.IncidentDecision;
 import dev.siaga.rules.incident.Outbox;
 import dev.siaga.rules.incident.Phase;
+import dev.siaga.rules.words.Shorter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -50,6 +51,9 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
     private static final Duration AFTER_WRITING = Duration.ofSeconds(1);
 
     private static final Duration UNKEPT = Duration.ofSeconds(5);
+    /** No event tells that a refusal has ended. */
+    private static final Duration WHILE_REFUSED = Duration.ofSeconds(10);
+
     private static final Duration AT_MOST = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
@@ -185,7 +189,7 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
 
     private UpdateControl<Incident> report(Incident incident, IncidentStatus status, Duration again) {
         UpdateControl<Incident> written = report(incident, status);
-        boolean soon = !written.isNoUpdate() && AFTER_WRITING.compareTo(again) < 0;
-        return written.rescheduleAfter(soon ? AFTER_WRITING : again);
+        Duration next = refused(incident).findAny().isPresent() ? Shorter.of(again, WHILE_REFUSED) : again;
+        return written.rescheduleAfter(written.isNoUpdate() ? next : Shorter.of(next, AFTER_WRITING));
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.lab.HouseRule;
+import dev.siaga.lab.Patience;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
@@ -15,6 +16,7 @@ import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -109,7 +111,10 @@ class RefusedWritesIT {
 
         awaitApplied("FailoverPolicy", "orders");
         awaitApplied("CityCluster", "jakarta");
-        awaitApplied("Incident", "slow");
+        Patience.until(
+                "the incident to tell it before its usual minute has passed",
+                Duration.ofSeconds(40),
+                () -> "True".equals(applied("Incident", "slow").get("status")));
         awaitApplied("ServiceSLO", "api");
         assertNotNull(sample.service("orders-rw"));
     }
