@@ -3,7 +3,7 @@ package dev.siaga.together;
 import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
-/** Incidents of one city, with one start of the operator. */
+/** Incidents and what opens them, with one start of the operator. */
 @Suite(failIfNoTests = false)
 @SelectClasses(
         names = {
@@ -12,6 +12,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.incident.ReturningCauseIT",
             "dev.siaga.incident.mirror.IncidentMirrorIT",
             "dev.siaga.incident.FailoverIncidentIT",
+            "dev.siaga.slo.GlobalSLOIT",
             "dev.siaga.app.AppliedAgainIT",
             "dev.siaga.incident.RestoredIncidentIT",
             "dev.siaga.app.NeighbourIT"

@@ -8,7 +8,6 @@ import org.junit.platform.suite.api.Suite;
 @SelectClasses(
         names = {
             "dev.siaga.slo.BlindSLOIT",
-            "dev.siaga.slo.GlobalSLOIT",
             "dev.siaga.slo.CanaryIT",
             "dev.siaga.slo.ServiceSLOIT",
             "dev.siaga.slo.RecordingIT"
