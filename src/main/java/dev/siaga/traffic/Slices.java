@@ -30,6 +30,8 @@ final class Slices {
     /** What was refused is written again. */
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
+    private static final int UNPROCESSABLE = 422;
+
     /** A Service of an estate: its name after the estate's, and its one port. */
     record Entrance(EstateKey estate, String suffix, String portName, int port) {
         String name() {
@@ -185,7 +187,8 @@ final class Slices {
             apply(entrance, entrance.name(), likely, of(likely, targets));
             return likely;
         } catch (KubernetesClientException e) {
-            if (Refusal.causes(e).noneMatch(cause -> "addressType".equals(cause.getField()))) {
+            if (e.getCode() != UNPROCESSABLE
+                    || Refusal.causes(e).noneMatch(cause -> "addressType".equals(cause.getField()))) {
                 throw e;
             }
             apply(entrance, entrance.name(), likely.other(), of(likely.other(), targets));
