@@ -73,6 +73,7 @@ class PrimacyMetrics {
 
     void update(EstateRuntime estate, Snapshot seen) {
         untilItEnds(estate, () -> measure(estate, seen));
+        tellInTurn();
     }
 
     private void untilItEnds(EstateRuntime estate, Runnable write) {
@@ -87,7 +88,6 @@ class PrimacyMetrics {
         countMoves(estate);
         losses.see(estate);
         commits.see(estate, seen);
-        tellInTurn();
     }
 
     /** Takes over how an estate is now, if it was told of before. */
