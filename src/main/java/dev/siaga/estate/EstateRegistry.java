@@ -4,6 +4,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Uids;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -122,9 +123,7 @@ public class EstateRegistry {
     public boolean knowsAnother(FailoverPolicy policy) {
         return Optional.ofNullable(policies)
                 .map(known -> known.getStore().get(policy))
-                .filter(known -> !known.getMetadata()
-                        .getUid()
-                        .equals(policy.getMetadata().getUid()))
+                .filter(known -> Uids.differ(known, policy))
                 .isPresent();
     }
 
@@ -240,7 +239,7 @@ public class EstateRegistry {
 
         @Override
         public void onUpdate(T before, T now) {
-            if (!before.getMetadata().getUid().equals(now.getMetadata().getUid())) {
+            if (Uids.differ(before, now)) {
                 onDelete(before, true); // It was deleted and made again while the watch was interrupted.
             }
             changed(now);

@@ -39,7 +39,7 @@ public final class OwnEvents<R extends HasMetadata> extends SimpleInboundEventSo
     @Override
     public void onResourceUpdated(R now, R before) {
         // After a status was written, the framework may not know the earlier one.
-        if (before != null && !uid(before).equals(uid(now))) {
+        if (before != null && Uids.differ(before, now)) {
             onResourceDeleted(before);
         }
     }
