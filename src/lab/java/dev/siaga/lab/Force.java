@@ -2,7 +2,8 @@ package dev.siaga.lab;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.util.List;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 /** What only somebody does who means it. */
 public final class Force {
@@ -14,10 +15,8 @@ public final class Force {
         object.delete();
     }
 
+    /** By a patch: an edit could conflict with the operator's writes. */
     public static <T extends HasMetadata> void dropFinalizers(Resource<T> object) {
-        object.edit(present -> {
-            present.getMetadata().setFinalizers(List.of());
-            return present;
-        });
+        object.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
     }
 }

@@ -8,10 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.estate.EstateRegistry;
+import dev.siaga.lab.Force;
 import dev.siaga.primacy.FailoverPolicyReconciler;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -96,7 +95,7 @@ class AppliedAgainIT {
     private void deleteByForce() {
         OperatorCity.running().stallQuorum();
         sample.policy("orders").delete();
-        sample.policy("orders").patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+        Force.dropFinalizers(sample.policy("orders"));
         soon().until(() -> estates.find(sample.key()).isEmpty());
     }
 
