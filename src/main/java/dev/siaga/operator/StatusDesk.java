@@ -1,8 +1,6 @@
 package dev.siaga.operator;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
@@ -13,10 +11,10 @@ import java.util.Optional;
  * @param <R> the kind
  */
 interface StatusDesk<R extends HasMetadata> {
-    /** The resource with what was written to it last; empty once it is gone. */
+    /** The resource of that name, with what was written to it last; empty if there is none. */
     Optional<R> latest(R resource);
 
-    void write(R patch);
+    void write(R seen, R patch);
 
     /** The framework's own way to write holds back what users change in a resource until the API server has answered: this one doesn't. */
     static <R extends HasMetadata> StatusDesk<R> of(Context<R> context) {
@@ -30,19 +28,14 @@ interface StatusDesk<R extends HasMetadata> {
             }
 
             @Override
-            public void write(R patch) {
-                R written = context.getClient()
-                        .resource(patch)
-                        .subresource("status")
-                        .patch(new PatchContext.Builder()
-                                .withForce(true)
-                                .withFieldManager(
-                                        context.getControllerConfiguration().fieldManager())
-                                .withPatchType(PatchType.SERVER_SIDE_APPLY)
-                                .build());
-                context.eventSourceRetriever()
-                        .getControllerEventSource()
-                        .handleRecentResourceUpdate(ResourceID.fromResource(patch), written, patch);
+            public void write(R seen, R patch) {
+                new StatusWriter(
+                                context.getClient(),
+                                context.getControllerConfiguration().fieldManager())
+                        .write(seen, patch)
+                        .ifPresent(written -> context.eventSourceRetriever()
+                                .getControllerEventSource()
+                                .handleRecentResourceUpdate(ResourceID.fromResource(patch), written, patch));
             }
         };
     }

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -108,8 +109,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
 
     final UpdateControl<R> reportApart(R resource, StatusDesk<R> desk, Function<R, S> status) {
         refusals.taken(Whose.of(resource), ITS_TURN);
-        writing.run(Whose.of(resource), () -> desk.latest(resource).ifPresent(latest -> write(latest, desk, status)));
-        return UpdateControl.noUpdate();
+        return apart(resource, desk, latest -> write(latest, desk, status));
     }
 
     /**
@@ -122,7 +122,16 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     }
 
     final UpdateControl<R> followApart(R resource, StatusDesk<R> desk, Function<R, S> turn) {
-        writing.run(Whose.of(resource), () -> desk.latest(resource).ifPresent(latest -> take(latest, desk, turn)));
+        return apart(resource, desk, latest -> take(latest, desk, turn));
+    }
+
+    /** While the work waits in line, another resource may get the name. That one has turns of its own. */
+    private UpdateControl<R> apart(R resource, StatusDesk<R> desk, Consumer<R> work) {
+        writing.run(
+                Whose.of(resource),
+                () -> desk.latest(resource)
+                        .filter(latest -> !Uids.differ(resource, latest))
+                        .ifPresent(work));
         return UpdateControl.noUpdate();
     }
 
@@ -139,7 +148,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     private void write(R latest, StatusDesk<R> desk, Function<R, S> status) {
         try {
             news(latest, status.apply(latest)).ifPresent(patch -> {
-                desk.write(patch);
+                desk.write(latest, patch);
                 refusals.taken(Whose.of(latest), ITS_STATUS);
             });
         } catch (RuntimeException e) {
@@ -150,7 +159,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     private void writeFailure(R latest, StatusDesk<R> desk, String what, Throwable failure) {
         Optional<R> refusal = failed(latest, what, failure);
         try {
-            refusal.ifPresent(desk::write);
+            refusal.ifPresent(patch -> desk.write(latest, patch));
         } catch (RuntimeException _) {
             // An Event and the log say already what is refused.
         }

@@ -35,22 +35,25 @@ class StatusApartTest {
     /** Answers a write when it is let, and takes it unless there is a refusal. */
     private static final class Desk implements StatusDesk<FailoverPolicy> {
         private final Semaphore answers = new Semaphore(0);
+        private final Semaphore looks = new Semaphore(0);
         private final List<String> asked = new CopyOnWriteArrayList<>();
         private volatile Optional<KubernetesClientException> refusal = Optional.empty();
-        private volatile FailoverPolicy stored = new FailoverPolicy();
+        private volatile FailoverPolicy stored = orders("present");
 
         @Override
         public Optional<FailoverPolicy> latest(FailoverPolicy resource) {
+            looks.release();
             return Optional.of(stored);
         }
 
         @Override
-        public void write(FailoverPolicy patch) {
+        public void write(FailoverPolicy seen, FailoverPolicy patch) {
             asked.add(patch.getStatus().phase());
             answers.acquireUninterruptibly();
             refusal.ifPresent(e -> {
                 throw e;
             });
+            patch.setMetadata(seen.getMetadata());
             stored = patch;
         }
     }
@@ -77,8 +80,6 @@ class StatusApartTest {
 
     @BeforeEach
     void begin() {
-        desk.stored.getMetadata().setNamespace("shop");
-        desk.stored.getMetadata().setName("orders");
         reconciler = new Steady();
     }
 
@@ -126,6 +127,26 @@ class StatusApartTest {
 
         await().until(() -> "Primary".equals(desk.stored.getStatus().phase()));
         assertEquals("True", desk.stored.getStatus().conditions().getFirst().getStatus());
+    }
+
+    @Test
+    void whatWasFoundOfADeletedPolicyIsNotWrittenToTheNextOfItsName() {
+        desk.answers.release(2);
+        reconciler.reportApart(orders("deleted"), desk, latest -> status("Primary", latest));
+        await().until(desk.looks::tryAcquire);
+
+        turn("Standby");
+
+        await().until(() -> desk.asked.contains("Standby"));
+        assertEquals(List.of("Standby"), desk.asked);
+    }
+
+    private static FailoverPolicy orders(String uid) {
+        FailoverPolicy policy = new FailoverPolicy();
+        policy.getMetadata().setNamespace("shop");
+        policy.getMetadata().setName("orders");
+        policy.getMetadata().setUid(uid);
+        return policy;
     }
 
     private void turn(String phase) {
