@@ -68,7 +68,7 @@ public class CityPlacement {
                 .placement()
                 .flatMap(seen -> group(estate)
                         .map(group -> keeper.follow(
-                                city, group, () -> look(estate, seen), PlacementStatus.members(city), now)));
+                                city, estate, group, () -> look(estate, seen), PlacementStatus.members(city), now)));
         Report report = new Report(database, services.follow(city, estate, PlacementStatus.services(city), now));
         tidy(city, estate);
         incidents.judge(estate, report, now);

@@ -3,9 +3,8 @@ package dev.siaga.placement;
 import static java.util.stream.Collectors.joining;
 
 import dev.siaga.api.v1alpha1.CityCluster;
-import dev.siaga.estate.EstateFollower;
-import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.LocalCity;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.Remembered;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.Refusal;
@@ -40,7 +39,7 @@ import org.jboss.logging.Logger;
 
 /** Keeps the Pods of one group apart: keeps their budget, and evicts one that shares a place, if the decider says so. */
 @Singleton
-class GroupKeeper implements EstateFollower {
+class GroupKeeper {
     private static final Logger LOG = Logger.getLogger(GroupKeeper.class);
     private static final Optional<String> UNBUDGETED =
             Optional.of("its PodDisruptionBudget, which would keep the others at work, can't be written");
@@ -50,8 +49,8 @@ class GroupKeeper implements EstateFollower {
     private final Rooms rooms;
     private final Announcer announcer;
     private final Refusals refusals;
-    /** What was said of a group since its rule last held, by its estate and name. */
-    private final Map<EstateKey, Map<String, Set<String>>> told = new ConcurrentHashMap<>();
+    /** What was said of a group since its rule last held, by its name. */
+    private final Remembered<Map<String, Set<String>>> told = new Remembered<>(_ -> new ConcurrentHashMap<>());
 
     GroupKeeper(
             KubernetesClient client, DisruptionBudgets budgets, Rooms rooms, Announcer announcer, Refusals refusals) {
@@ -63,7 +62,13 @@ class GroupKeeper implements EstateFollower {
     }
 
     /** Takes at most one step. An API server that doesn't answer is told in the standing, and asked again by the next call. */
-    Standing follow(CityCluster city, Group group, Supplier<Look> looking, Optional<Repairs> before, Instant now) {
+    Standing follow(
+            CityCluster city,
+            EstateRuntime estate,
+            Group group,
+            Supplier<Look> looking,
+            Optional<Repairs> before,
+            Instant now) {
         Look look = looking.get();
         Standing standing;
         try {
@@ -72,13 +77,8 @@ class GroupKeeper implements EstateFollower {
             standing = new Standing(
                     look.seen().sound(), false, "ApiServerRefused", Refusal.words(e), before, Optional.empty());
         }
-        tell(city, group, standing);
+        tell(city, estate, group, standing);
         return standing;
-    }
-
-    @Override
-    public void leave(EstateKey estate, LocalCity city) {
-        told.remove(estate);
     }
 
     private Standing step(
@@ -173,9 +173,8 @@ class GroupKeeper implements EstateFollower {
     }
 
     /** Each thing is said once until the rule holds again, and each eviction. */
-    private void tell(CityCluster city, Group group, Standing standing) {
-        Set<String> said = told.computeIfAbsent(group.estate(), _ -> new ConcurrentHashMap<>())
-                .computeIfAbsent(group.name(), _ -> ConcurrentHashMap.newKeySet());
+    private void tell(CityCluster city, EstateRuntime estate, Group group, Standing standing) {
+        Set<String> said = told.of(estate).computeIfAbsent(group.name(), _ -> ConcurrentHashMap.newKeySet());
         String message = "%s: %s".formatted(group.name(), standing.message());
         if (standing.sound()) {
             if (!said.isEmpty()) {

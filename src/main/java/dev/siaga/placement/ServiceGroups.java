@@ -48,6 +48,7 @@ class ServiceGroups {
             Optional<String> another = busy;
             Standing standing = keeper.follow(
                     city,
+                    estate,
                     kind.group(),
                     () -> look(city, estate, kind).hinderedBy(another),
                     Optional.ofNullable(before.get(kind.group().name())),

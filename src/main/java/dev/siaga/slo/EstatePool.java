@@ -61,7 +61,7 @@ class EstatePool {
                 estate.get().estate().cities().stream().map(City::name).toList();
         var counts = new CityCounts(city.name(), word(level), own, own.now());
         writer.tell(estate.get().key(), name, counts);
-        return switch (hearing.hear(estate.get().key(), name, cities)) {
+        return switch (hearing.hear(estate.get(), name, cities)) {
             case CountsHearing.Heard.Told(var told) ->
                 new Pooled.Together(new Pool(counts, cities, told, level, Pool.patience(evaluatedEvery)));
             case CountsHearing.Heard.Deaf(String why) ->

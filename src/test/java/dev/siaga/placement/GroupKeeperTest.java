@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
@@ -124,7 +125,13 @@ class GroupKeeperTest {
         Group group = new Group(
                 new EstateKey("shop", "orders"), "members", MEMBERS, Optional.of(1), true, false, List.of(pod("db-1")));
         return new GroupKeeper(client, new Budgets(), new RoomyNode(), new Announcer(client), refusals)
-                .follow(city, group, next::next, Optional.of(Repairs.none(NOON.minusSeconds(60))), NOON);
+                .follow(
+                        city,
+                        GivenEstate.of(group.estate(), GivenEstate.JAKARTA),
+                        group,
+                        next::next,
+                        Optional.of(Repairs.none(NOON.minusSeconds(60))),
+                        NOON);
     }
 
     private long evictions() {

@@ -9,6 +9,8 @@ import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.GivenEstate;
 import dev.siaga.lab.Strain;
 import dev.siaga.quorum.CountsHearing.Heard;
 import dev.siaga.rules.slo.BudgetReadings;
@@ -42,6 +44,7 @@ class CountsIT {
     EtcdClient etcd;
 
     private final EstateKey estate = new EstateKey("counts-" + UUID.randomUUID(), "orders");
+    private final EstateRuntime inJakarta = GivenEstate.of(estate, GivenEstate.JAKARTA);
 
     @AfterEach
     void resume() {
@@ -88,14 +91,14 @@ class CountsIT {
 
         OperatorCity.running().stallQuorum();
         Instant stalled = Instant.now();
-        Heard first = hearing.hear(estate, "api", CITIES);
+        Heard first = hearing.hear(inJakarta, "api", CITIES);
         Duration waited = STRAIN.without(stalled, Instant.now());
-        await().atMost(SOON).until(() -> hearing.hear(estate, "api", CITIES) instanceof Heard.Deaf);
+        await().atMost(SOON).until(() -> hearing.hear(inJakarta, "api", CITIES) instanceof Heard.Deaf);
 
         assertInstanceOf(Heard.Told.class, first);
         assertTrue(waited.compareTo(Duration.ofSeconds(4)) < 0, "waited " + waited);
         OperatorCity.running().resumeQuorum();
-        await().atMost(SOON).until(() -> hearing.hear(estate, "api", CITIES) instanceof Heard.Told);
+        await().atMost(SOON).until(() -> hearing.hear(inJakarta, "api", CITIES) instanceof Heard.Told);
     }
 
     @Test
@@ -111,7 +114,7 @@ class CountsIT {
         for (int n = 0; n < 1000; n++) {
             jakarta.tell(estate, "slo-" + n, counts("jakarta", n, Instant.now()));
             bandung.tell(estate, "slo-" + n, counts("bandung", n, Instant.now()));
-            hearing.hear(estate, "slo-" + n, CITIES);
+            hearing.hear(inJakarta, "slo-" + n, CITIES);
             LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
         }
         await().atMost(SOON).untilAsserted(() -> {
@@ -142,7 +145,7 @@ class CountsIT {
     }
 
     private Map<String, CityCounts> told(CountsHearing hearing, String slo) {
-        return hearing.hear(estate, slo, CITIES) instanceof Heard.Told(var cities) ? cities : Map.of();
+        return hearing.hear(inJakarta, slo, CITIES) instanceof Heard.Told(var cities) ? cities : Map.of();
     }
 
     /** As of the usual tiers. */
