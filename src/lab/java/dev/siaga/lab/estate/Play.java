@@ -6,6 +6,7 @@ import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.lab.Part;
+import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.client.Availability;
 import dev.siaga.lab.client.Kind;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -131,17 +133,9 @@ final class Play {
 
     /** What is true is to stay true for a while. */
     void stays(String what, String key, Duration time, Callable<Boolean> condition) {
-        var kept = true;
-        try {
-            await(what)
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(LOOK_EVERY)
-                    .during(time)
-                    .atMost(time.plusSeconds(5))
-                    .until(condition);
-        } catch (ConditionTimeoutException broken) {
-            kept = false;
-        }
+        var broken = new AtomicBoolean();
+        Patience.throughout(time, LOOK_EVERY, () -> broken.compareAndSet(false, !condition.call()));
+        var kept = !broken.get();
         progress.say("%s: %s".formatted(kept ? "KEPT" : "NOT KEPT", what));
         verdict.expect(what, key, kept, "for " + time.toSeconds() + " s", kept);
     }
