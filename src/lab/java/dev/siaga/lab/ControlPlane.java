@@ -33,6 +33,8 @@ final class ControlPlane {
     private final Folder folder;
     private final Tools tools;
     private final CityPki pki;
+    /** One for all starts: a server that starts refuses all for a moment, and its log shows what it granted before. */
+    private final String auditLog;
 
     ControlPlane(City city, CityProcesses processes, Folder folder, Tools tools) {
         this.city = city;
@@ -40,6 +42,7 @@ final class ControlPlane {
         this.folder = folder;
         this.tools = tools;
         pki = CityPki.create(city, folder);
+        auditLog = city + "-" + UUID.randomUUID() + ".log";
     }
 
     /** Enough to store objects and judge admission. */
@@ -141,7 +144,7 @@ final class ControlPlane {
                 .map(audit -> Folder.at(Path.of(audit)))
                 .map(audit -> List.of(
                         "--audit-policy-file=" + Tools.repository().resolve("src/test/resources/lab/audit-policy.yaml"),
-                        "--audit-log-path=" + audit.file(city + "-" + UUID.randomUUID() + ".log")))
+                        "--audit-log-path=" + audit.file(auditLog)))
                 .orElse(List.of());
     }
 
