@@ -9,16 +9,15 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.operator.Purpose;
+import dev.siaga.operator.SameObject;
 import dev.siaga.rules.failover.Member;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateRunning;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Singleton;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,7 +153,7 @@ public class PatroniMembers implements EstateFollower {
 
     /**
      * Has Pods ended at once, and by their kubelets: an object goes only when its processes are gone, so that a Pod without an object
-     * proves something. The uid keeps a successor of the same name out of it.
+     * proves something.
      */
     public boolean expel(LocalCity city, List<String> names, Instant startedBefore) {
         return pods(city)
@@ -167,21 +166,11 @@ public class PatroniMembers implements EstateFollower {
     }
 
     private boolean expel(Pod pod) {
-        ObjectMeta meta = pod.getMetadata();
-        Map<String, Object> options = Map.of(
-                "apiVersion",
-                "v1",
-                "kind",
-                "DeleteOptions",
-                "gracePeriodSeconds",
-                1,
-                "preconditions",
-                Map.of("uid", meta.getUid()));
         try {
-            client.raw("/api/v1/namespaces/" + meta.getNamespace() + "/pods/" + meta.getName(), "DELETE", options);
+            new SameObject(client, pod).deleteWithin(Duration.ofSeconds(1));
             return true;
-        } catch (KubernetesClientException e) {
-            return e.getCode() == HttpURLConnection.HTTP_NOT_FOUND || e.getCode() == HttpURLConnection.HTTP_CONFLICT;
+        } catch (KubernetesClientException _) {
+            return false;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.siaga.city;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.LocalCity;
+import dev.siaga.operator.SameObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
@@ -121,7 +122,7 @@ public class Recloning {
 
     private void delete(HasMetadata object) {
         if (object.getMetadata().getDeletionTimestamp() == null) {
-            client.resource(object).delete();
+            new SameObject(client, object).delete();
         }
     }
 

@@ -16,6 +16,7 @@ import dev.siaga.incident.resource.Origin;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
+import dev.siaga.operator.SameObject;
 import dev.siaga.operator.SteadyReconciler;
 import dev.siaga.rules.incident.Course;
 import dev.siaga.rules.incident.FactCheck;
@@ -26,8 +27,6 @@ import dev.siaga.rules.incident.Outbox;
 import dev.siaga.rules.incident.Phase;
 import dev.siaga.rules.words.Shorter;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -136,7 +135,7 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
                 .guard(
                         Whose.of(incident),
                         "its annotation " + Origin.KNOWN_AS,
-                        () -> client.resource(incident).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+                        () -> new SameObject(client, incident).merge(patch));
     }
 
     private UpdateControl<Incident> handOver(Incident incident, Facts facts, String to, Instant now) {
@@ -154,7 +153,7 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
         Course before = here.course().orElseGet(() -> Course.begin(facts, now));
         IncidentDecider.Outcome outcome = IncidentDecider.run(facts, before, now);
         if (outcome.last() instanceof IncidentDecision.Expire) {
-            client.resource(incident).delete();
+            new SameObject(client, incident).deleteIfUnchanged();
             return UpdateControl.noUpdate();
         }
         if (!archives.keep(incident, outcome.gone(), now)) {

@@ -3,6 +3,7 @@ package dev.siaga.placement;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.Apply;
 import dev.siaga.operator.Declined;
+import dev.siaga.operator.SameObject;
 import dev.siaga.operator.Watched;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -51,7 +52,7 @@ class DisruptionBudgets {
                                 pod.getMetadata().getLabels())))
                 .toList();
         if (!others.isEmpty()) {
-            own.ifPresent(budget -> client.resource(budget).delete());
+            own.ifPresent(budget -> new SameObject(client, budget).delete());
             return others;
         }
         PodDisruptionBudgetSpec wanted = spec(group);
@@ -72,7 +73,15 @@ class DisruptionBudgets {
     /** An apply would keep what somebody has added, and a budget with both of its limits is refused. */
     private PodDisruptionBudget replace(PodDisruptionBudget own, PodDisruptionBudgetSpec wanted) {
         String patch = client.getKubernetesSerialization()
-                .asJson(List.of(Map.of("op", "replace", "path", "/spec", "value", wanted)));
+                .asJson(List.of(
+                        Map.of(
+                                "op",
+                                "test",
+                                "path",
+                                "/metadata/uid",
+                                "value",
+                                own.getMetadata().getUid()),
+                        Map.of("op", "replace", "path", "/spec", "value", wanted)));
         return client.resource(own).patch(Apply.by(PatchType.JSON), patch);
     }
 
@@ -82,7 +91,7 @@ class DisruptionBudgets {
                 .flatMap(List::stream)
                 .filter(budget -> estate.marks(budget)
                         && !wanted.contains(budget.getMetadata().getName()))
-                .forEach(budget -> client.resource(budget).delete());
+                .forEach(budget -> new SameObject(client, budget).delete());
     }
 
     private synchronized Optional<List<PodDisruptionBudget>> in(EstateKey estate) {

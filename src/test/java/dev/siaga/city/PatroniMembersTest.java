@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnableKubernetesMockClient(https = false)
 class PatroniMembersTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
+    private static final Map<String, String> NOTED =
+            Map.of("status", "{\"role\":\"primary\",\"state\":\"running\",\"version\":\"4.1.5\"}");
 
     KubernetesMockServer server;
     KubernetesClient client;
@@ -49,7 +51,7 @@ class PatroniMembersTest {
                 .withPath("/api/v1/namespaces/orders/pods/db-0")
                 .andReturn(200, "{}")
                 .once();
-        Pod member = pod(Map.of("status", "{\"role\":\"primary\",\"state\":\"running\",\"version\":\"4.1.5\"}"));
+        Pod member = pod(NOTED);
 
         assertTrue(members(member).expel(city, List.of("db-0"), NOON));
 
@@ -65,6 +67,15 @@ class PatroniMembersTest {
 
         assertTrue(obstacle.startsWith("db-0 carries the label cluster-name=orders-db, and Patroni has noted"));
         assertEquals(0, server.getRequestCount());
+    }
+
+    /** The watch of Pods may be behind, and the StatefulSet has made the next one already. */
+    @Test
+    void a_clone_deletes_only_the_pod_that_it_has_seen() throws InterruptedException {
+        new Recloning(client, members(pod(NOTED)), null).advance(GivenEstate.at(OperatorClock.SYSTEM), NOON);
+
+        String options = server.getLastRequest().getUtf8Body();
+        assertTrue(options.contains("\"preconditions\":{\"uid\":\"7\"}"), options);
     }
 
     /** As when the city has just got its power back. */

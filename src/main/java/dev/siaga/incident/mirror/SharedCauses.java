@@ -11,6 +11,7 @@ import dev.siaga.incident.resource.DeclaredBefore;
 import dev.siaga.incident.resource.Origin;
 import dev.siaga.operator.NotYet;
 import dev.siaga.operator.Refusals;
+import dev.siaga.operator.SameObject;
 import dev.siaga.quorum.IncidentStore;
 import dev.siaga.quorum.IncidentStore.Held;
 import dev.siaga.quorum.IncidentStore.Reading;
@@ -23,8 +24,6 @@ import dev.siaga.rules.incident.Declaring.Known;
 import dev.siaga.rules.incident.Keeping;
 import dev.siaga.rules.incident.Phase;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -216,10 +215,14 @@ public class SharedCauses {
     private void merge(Incident incident, Head into) {
         var patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("mergedInto", into.keeper() + "/" + into.name());
-        client.resource(incident).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
-        LOG.infof(
-                "incident=%s/%s has the cause of %s, which goes on in %s",
-                incident.getMetadata().getNamespace(), incident.getMetadata().getName(), into.name(), into.keeper());
+        if (new SameObject(client, incident).merge(patch)) {
+            LOG.infof(
+                    "incident=%s/%s has the cause of %s, which goes on in %s",
+                    incident.getMetadata().getNamespace(),
+                    incident.getMetadata().getName(),
+                    into.name(),
+                    into.keeper());
+        }
     }
 
     private static boolean shared(Incident incident) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.incident.notice.OutboxSender.Subject;
+import dev.siaga.incident.resource.Origin;
+import dev.siaga.operator.SameObject;
 import dev.siaga.rules.incident.Courier.Receipt;
 import dev.siaga.rules.incident.Hearer;
 import dev.siaga.rules.incident.Outbox;
@@ -12,8 +14,6 @@ import dev.siaga.rules.incident.Stamp;
 import dev.siaga.rules.incident.Timeline.Entry;
 import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,9 +64,13 @@ public class PagerAnswers {
                 .putObject("acknowledged")
                 .put("by", Shortened.to(LONGEST_NAME, stamp.by()))
                 .put("at", at.toString());
-        client.resources(Incident.class)
+        Incident named = client.resources(Incident.class)
                 .inNamespace(subject.identity().namespace())
                 .withName(subject.identity().name())
-                .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+                .get();
+        // While the pager was asked, another incident may have got the name. Nobody has taken that one on.
+        if (named != null && Origin.uid(named).equals(subject.identity().uid())) {
+            new SameObject(client, named).merge(patch);
+        }
     }
 }

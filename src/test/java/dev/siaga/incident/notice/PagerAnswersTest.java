@@ -1,6 +1,7 @@
 package dev.siaga.incident.notice;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentStamp;
@@ -28,11 +29,24 @@ class PagerAnswersTest {
         assertEquals(new IncidentStamp("Siti", "2026-11-20T12:01:30Z"), acknowledged(NOON.plusSeconds(600)));
     }
 
-    private static IncidentStamp acknowledged(Instant at) {
-        Incident incident = OutboxSenderTest.incident();
-        client.resources(Incident.class).inNamespace("orders").delete();
-        client.resource(incident).create();
+    @Test
+    void a_late_answer_does_not_silence_the_next_incident_of_that_name() {
+        Incident deleted = declareAnew();
+        declareAnew();
 
+        assertNull(acknowledged(deleted, LATER));
+    }
+
+    private static Incident declareAnew() {
+        client.resources(Incident.class).inNamespace("orders").delete();
+        return client.resource(OutboxSenderTest.incident()).create();
+    }
+
+    private static IncidentStamp acknowledged(Instant at) {
+        return acknowledged(declareAnew(), at);
+    }
+
+    private static IncidentStamp acknowledged(Incident incident, Instant at) {
         new PagerAnswers(client, null).acknowledge(OutboxSenderTest.declared(incident), new Stamp("Siti", at), LATER);
 
         return client.resources(Incident.class)
