@@ -33,7 +33,7 @@ public class AppliedCondition {
     /** What was refused since the start and told last; nothing once it was taken. */
     private final Map<Whose, String> told = new ConcurrentHashMap<>();
 
-    AppliedCondition(Announcer announcer, KubernetesClient client) {
+    public AppliedCondition(Announcer announcer, KubernetesClient client) {
         this.announcer = announcer;
         this.json = client.getKubernetesSerialization();
     }

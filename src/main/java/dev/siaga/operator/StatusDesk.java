@@ -6,11 +6,11 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
 
 /**
- * Where statuses are read and written apart from a turn.
+ * Where statuses are read and written.
  *
  * @param <R> the kind
  */
-interface StatusDesk<R extends HasMetadata> {
+public interface StatusDesk<R extends HasMetadata> {
     /** The resource of that name, with what was written to it last; empty if there is none. */
     Optional<R> latest(R resource);
 

@@ -13,8 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,9 +40,6 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     private final AppliedCondition applied;
     private final Shape<S, R> shape;
     private final Duration again;
-    /** Whose status was sent by the last turn. */
-    private final Set<Whose> sent = ConcurrentHashMap.newKeySet();
-
     private final Errands<Whose> writing = new Errands<>(Turnstile.unhurried());
 
     /** @param again when to look again after a turn that failed */
@@ -70,32 +65,32 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
 
     @Override
     public UpdateControl<R> reconcile(R resource, Context<R> context) {
-        if (sent.remove(Whose.of(resource))) {
-            refusals.taken(Whose.of(resource), ITS_STATUS);
-        }
         Brake.FOR_PERMITS.await();
         try {
-            return withinAMinute(follow(resource, context));
+            UpdateControl<R> next = follow(resource, context);
+            boolean taken = next.getResource()
+                    .map(patch -> send(resource, desk(context), patch))
+                    .orElse(true);
+            Duration wanted = next.getScheduleDelay()
+                    .filter(delay -> delay <= AT_MOST.toMillis())
+                    .map(Duration::ofMillis)
+                    .orElse(AT_MOST);
+            // The framework would write the status by name alone, so it is given none.
+            return UpdateControl.<R>noUpdate().rescheduleAfter(taken ? wanted : again);
         } catch (Error e) {
             // The framework catches exceptions: after an Error the resource would count as being worked on for good.
             throw new IllegalStateException(e.toString(), e);
         }
     }
 
-    private static <R extends CustomResource<?, ?>> UpdateControl<R> withinAMinute(UpdateControl<R> next) {
-        boolean soon = next.getScheduleDelay()
-                .filter(delay -> delay <= AT_MOST.toMillis())
-                .isPresent();
-        return soon ? next : next.rescheduleAfter(AT_MOST);
+    protected StatusDesk<R> desk(Context<R> context) {
+        return StatusDesk.of(context);
     }
 
-    /** Writes a status that says something new. Whoever calls it has come to the end of a turn. */
+    /** The answer for the end of a turn. Its status is written then, if it says something new. */
     protected final UpdateControl<R> report(R resource, S status) {
-        Whose whose = Whose.of(resource);
-        refusals.taken(whose, ITS_TURN);
-        Optional<R> patch = news(resource, status);
-        patch.ifPresent(_ -> sent.add(whose));
-        return patch.map(UpdateControl::patchStatus).orElseGet(UpdateControl::noUpdate);
+        refusals.taken(Whose.of(resource), ITS_TURN);
+        return news(resource, status).map(UpdateControl::patchStatus).orElseGet(UpdateControl::noUpdate);
     }
 
     /**
@@ -104,10 +99,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
      * @param status is made from the resource as it was written last
      */
     protected final UpdateControl<R> reportApart(R resource, Context<R> context, Function<R, S> status) {
-        return reportApart(resource, StatusDesk.of(context), status);
-    }
-
-    final UpdateControl<R> reportApart(R resource, StatusDesk<R> desk, Function<R, S> status) {
+        StatusDesk<R> desk = desk(context);
         refusals.taken(Whose.of(resource), ITS_TURN);
         return apart(resource, desk, latest -> write(latest, desk, status));
     }
@@ -118,10 +110,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
      * @param turn is given the resource as it was written last, and answers its status
      */
     protected final UpdateControl<R> followApart(R resource, Context<R> context, Function<R, S> turn) {
-        return followApart(resource, StatusDesk.of(context), turn);
-    }
-
-    final UpdateControl<R> followApart(R resource, StatusDesk<R> desk, Function<R, S> turn) {
+        StatusDesk<R> desk = desk(context);
         return apart(resource, desk, latest -> take(latest, desk, turn));
     }
 
@@ -147,12 +136,21 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
 
     private void write(R latest, StatusDesk<R> desk, Function<R, S> status) {
         try {
-            news(latest, status.apply(latest)).ifPresent(patch -> {
-                desk.write(latest, patch);
-                refusals.taken(Whose.of(latest), ITS_STATUS);
-            });
+            news(latest, status.apply(latest)).ifPresent(patch -> send(latest, desk, patch));
         } catch (RuntimeException e) {
             writeFailure(latest, desk, ITS_STATUS, e);
+        }
+    }
+
+    /** Answers false if it was refused. */
+    private boolean send(R seen, StatusDesk<R> desk, R patch) {
+        try {
+            desk.write(seen, patch);
+            refusals.taken(Whose.of(seen), ITS_STATUS);
+            return true;
+        } catch (RuntimeException e) {
+            writeFailure(seen, desk, ITS_STATUS, e);
+            return false;
         }
     }
 
@@ -179,14 +177,11 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
         return writes ? Optional.of(StatusPatch.of(resource, told, shape.fresh())) : Optional.empty();
     }
 
-    /** Comes after whatever was thrown by a turn, or by writing its status. */
+    /** Comes after whatever was thrown by a turn. */
     @Override
     public ErrorStatusUpdateControl<R> updateErrorStatus(R resource, Context<R> context, Exception failure) {
-        String what = sent.remove(Whose.of(resource)) ? ITS_STATUS : ITS_TURN;
-        return failed(resource, what, failure)
-                .map(ErrorStatusUpdateControl::patchStatus)
-                .orElseGet(ErrorStatusUpdateControl::noStatusUpdate)
-                .rescheduleAfter(again);
+        writeFailure(resource, desk(context), ITS_TURN, failure);
+        return ErrorStatusUpdateControl.<R>noStatusUpdate().rescheduleAfter(again);
     }
 
     /** Remembers it, and gives what is to be written so that the resource tells of it. */

@@ -72,9 +72,14 @@ class StatusApartTest {
         }
 
         @Override
+        protected StatusDesk<FailoverPolicy> desk(Context<FailoverPolicy> context) {
+            return desk;
+        }
+
+        @Override
         public UpdateControl<FailoverPolicy> follow(FailoverPolicy policy, Context<FailoverPolicy> context) {
             String now = phase;
-            return reportApart(policy, desk, latest -> status(now, latest));
+            return reportApart(policy, context, latest -> status(now, latest));
         }
     }
 
@@ -114,7 +119,7 @@ class StatusApartTest {
     @Test
     void whatATurnThrowsApartIsToldUntilOneComesToItsEnd() {
         desk.answers.release(3);
-        reconciler.followApart(desk.stored, desk, _ -> {
+        reconciler.followApart(desk.stored, null, _ -> {
             throw SteadyReconcilerTest.refusal(403, "no evictions here");
         });
         await().until(() -> desk.stored.getStatus() != null);
@@ -123,7 +128,7 @@ class StatusApartTest {
                 desk.stored.getStatus().conditions().getFirst().getMessage());
 
         var well = status("Primary", new FailoverPolicy());
-        reconciler.followApart(desk.stored, desk, _ -> well);
+        reconciler.followApart(desk.stored, null, _ -> well);
 
         await().until(() -> "Primary".equals(desk.stored.getStatus().phase()));
         assertEquals("True", desk.stored.getStatus().conditions().getFirst().getStatus());
@@ -132,7 +137,7 @@ class StatusApartTest {
     @Test
     void whatWasFoundOfADeletedPolicyIsNotWrittenToTheNextOfItsName() {
         desk.answers.release(2);
-        reconciler.reportApart(orders("deleted"), desk, latest -> status("Primary", latest));
+        reconciler.reportApart(orders("deleted"), null, latest -> status("Primary", latest));
         await().until(desk.looks::tryAcquire);
 
         turn("Standby");

@@ -1,6 +1,7 @@
 package dev.siaga.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
@@ -34,10 +35,30 @@ class SteadyReconcilerTest {
     private long now = 0;
     private Refusals refusals;
     private Steady reconciler;
+    private final Desk desk = new Desk();
+
+    private static final class Desk implements StatusDesk<FailoverPolicy> {
+        private int asked;
+        private boolean refuses;
+
+        @Override
+        public Optional<FailoverPolicy> latest(FailoverPolicy resource) {
+            return Optional.of(resource);
+        }
+
+        @Override
+        public void write(FailoverPolicy seen, FailoverPolicy patch) {
+            asked++;
+            if (refuses) {
+                throw refusal(403, "nobody writes here");
+            }
+            seen.setStatus(patch.getStatus());
+        }
+    }
 
     /** Reports a phase, or throws. It is none of the operator's own. */
     @Ignore
-    private static final class Steady extends SteadyReconciler<FailoverPolicyStatus, FailoverPolicy> {
+    private final class Steady extends SteadyReconciler<FailoverPolicyStatus, FailoverPolicy> {
         private Supplier<FailoverPolicyStatus> turn = () -> null;
 
         Steady(Refusals refusals, AppliedCondition applied) {
@@ -46,6 +67,11 @@ class SteadyReconcilerTest {
                     applied,
                     new Shape<>(FailoverPolicyStatus.class, FailoverPolicyStatus::conditions, FailoverPolicy::new),
                     AGAIN);
+        }
+
+        @Override
+        protected StatusDesk<FailoverPolicy> desk(Context<FailoverPolicy> context) {
+            return desk;
         }
 
         @Override
@@ -65,7 +91,7 @@ class SteadyReconcilerTest {
 
     @Test
     void nothingIsSaidWhereNothingWasEverRefused() {
-        write(reconciler.reconcile(policy, null));
+        turn();
 
         assertEquals(Optional.empty(), applied());
     }
@@ -74,21 +100,22 @@ class SteadyReconcilerTest {
     void aRefusedServiceIsToldBesideTheStatusAndSoIsItsEnd() {
         refusals.refused(Whose.of(policy), "Service orders-rw", refusal(403, "no Services here"));
 
-        write(reconciler.reconcile(policy, null));
+        turn();
 
         assertEquals("Primary", policy.getStatus().phase());
         assertEquals(Optional.of("False Refused Service orders-rw: no Services here"), applied());
-        assertTrue(reconciler.reconcile(policy, null).isNoUpdate(), "a status that says nothing new isn't written");
+        turn();
+        assertEquals(1, desk.asked, "a status that says nothing new isn't written");
 
         refusals.taken(Whose.of(policy), "Service orders-rw");
-        write(reconciler.reconcile(policy, null));
+        turn();
 
         assertEquals(Optional.of("True Written all that Siaga does for it is taken"), applied());
     }
 
     @Test
     void whatATurnThrowsIsToldAndTheNextTurnComesSoon() {
-        write(reconciler.reconcile(policy, null));
+        turn();
         reconciler.turn = () -> {
             throw refusal(422, "Lease orders-primacy is invalid");
         };
@@ -97,13 +124,14 @@ class SteadyReconcilerTest {
 
         assertEquals(Optional.of(AGAIN.toMillis()), told.getScheduleDelay());
         assertTrue(told.isNoRetry(), "the framework counts no tries, and so never gives up");
-        policy.setStatus(told.getResource().orElseThrow().getStatus());
+        assertEquals(Optional.empty(), told.getResource(), "the framework would write by name alone");
         assertEquals("Primary", policy.getStatus().phase(), "what was known stays");
         assertEquals(Optional.of("False Refused the last look at it: Lease orders-primacy is invalid"), applied());
-        assertEquals(Optional.empty(), fail().getResource(), "the same isn't written twice");
+        fail();
+        assertEquals(2, desk.asked, "the same isn't written twice");
 
         reconciler.turn = () -> status("Primary");
-        write(reconciler.reconcile(policy, null));
+        turn();
         assertEquals(Optional.of("True Written all that Siaga does for it is taken"), applied());
     }
 
@@ -118,19 +146,22 @@ class SteadyReconcilerTest {
 
     @Test
     void aRefusedStatusIsSentAgainEveryFewSecondsWhileTheTurnsGoOn() {
-        assertTrue(reconciler.reconcile(policy, null).isPatchStatus());
-        reconciler.updateErrorStatus(policy, null, refusal(403, "nobody writes here"));
+        desk.refuses = true;
+        assertEquals(
+                Optional.of(AGAIN.toMillis()),
+                reconciler.reconcile(policy, null).getScheduleDelay());
+        desk.refuses = false;
 
-        UpdateControl<FailoverPolicy> next = reconciler.reconcile(policy, null);
-        assertTrue(next.isNoUpdate());
+        turn();
+
+        assertNull(policy.getStatus());
         assertEquals(
                 List.of("its status: nobody writes here"),
                 refusals.of(Whose.of(policy)).stream().map(Refusal::text).toList());
 
         now += Duration.ofSeconds(5).toNanos();
-        write(reconciler.reconcile(policy, null));
+        turn();
         assertEquals("Primary", policy.getStatus().phase());
-        reconciler.reconcile(policy, null);
         assertEquals(List.of(), refusals.of(Whose.of(policy)));
     }
 
@@ -148,8 +179,8 @@ class SteadyReconcilerTest {
         throw new AssertionError("nothing was thrown");
     }
 
-    private void write(UpdateControl<FailoverPolicy> control) {
-        policy.setStatus(control.getResource().orElseThrow().getStatus());
+    private void turn() {
+        assertTrue(reconciler.reconcile(policy, null).isNoUpdate(), "the framework would write by name alone");
     }
 
     private Optional<String> applied() {
