@@ -38,6 +38,9 @@ public class EstateRegistry {
     private final Map<EstateKey, EstateRuntime> estates = new ConcurrentHashMap<>();
     private final Set<String> retired = ConcurrentHashMap.newKeySet();
     private final Map<EstateKey, String> unusable = new ConcurrentHashMap<>();
+    /** The uid of the policy that was taken up under each name. The watch may hold the next one already. */
+    private final Map<EstateKey, String> owners = new ConcurrentHashMap<>();
+
     private SharedIndexInformer<FailoverPolicy> policies;
     private SharedIndexInformer<CityCluster> cities;
 
@@ -121,19 +124,29 @@ public class EstateRegistry {
 
     /** Whether the policy of this name is another one here: one of the two was deleted, and a watch is behind. */
     public boolean knowsAnother(FailoverPolicy policy) {
-        return Optional.ofNullable(policies)
-                .map(known -> known.getStore().get(policy))
-                .filter(known -> Uids.differ(known, policy))
-                .isPresent();
+        return otherOwner(policy).isPresent()
+                || Optional.ofNullable(policies)
+                        .map(known -> known.getStore().get(policy))
+                        .filter(known -> Uids.differ(known, policy))
+                        .isPresent();
+    }
+
+    private Optional<String> otherOwner(FailoverPolicy policy) {
+        return Optional.ofNullable(owners.get(EstateKey.of(policy)))
+                .filter(uid -> !uid.equals(policy.getMetadata().getUid()));
     }
 
     /** The policy is being deleted and its estate is handed back: it isn't taken up again under this uid. */
     public void retire(EstateKey key, String uid) {
         retired.add(uid);
-        forget(key);
+        forget(key, uid);
     }
 
-    private void forget(EstateKey key) {
+    /** With the lock: the other watch may have read this policy just now, and would take it up again. */
+    private synchronized void forget(EstateKey key, String uid) {
+        if (!uid.equals(owners.get(key))) {
+            return;
+        }
         unusable.remove(key);
         estates.computeIfPresent(key, (_, estate) -> {
             estate.stop();
@@ -141,6 +154,7 @@ public class EstateRegistry {
             followers.forEach(follower -> follower.leave(key, estate.local()));
             return null;
         });
+        owners.remove(key);
     }
 
     /** Both watches call this. If one read a policy before it had the lock, it could undo the other's newer one. */
@@ -152,6 +166,8 @@ public class EstateRegistry {
 
     private synchronized void refresh(FailoverPolicy policy) {
         EstateKey key = EstateKey.of(policy);
+        otherOwner(policy).ifPresent(deleted -> forget(key, deleted));
+        owners.put(key, policy.getMetadata().getUid());
         EstateMapping.Mapped mapped = secondInNamespace(policy)
                 .<EstateMapping.Mapped>map(EstateMapping.Mapped.Unusable::new)
                 .orElseGet(() -> EstateMapping.map(policy, citiesOf(key.namespace()), self));
@@ -248,7 +264,7 @@ public class EstateRegistry {
         @Override
         public void onDelete(T deleted, boolean finalStateUnknown) {
             if (deleted instanceof FailoverPolicy policy) {
-                forget(EstateKey.of(policy));
+                forget(EstateKey.of(policy), policy.getMetadata().getUid());
             }
             changed(deleted);
         }

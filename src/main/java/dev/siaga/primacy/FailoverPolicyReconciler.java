@@ -108,6 +108,12 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
 
     @Override
     protected UpdateControl<FailoverPolicy> follow(FailoverPolicy policy, Context<FailoverPolicy> context) {
+        if (estates.knowsAnother(policy)) {
+            // Its status would take over the other one's epoch and quorum.
+            String why = "the operator still keeps a deleted policy of this name: restart the operator if this lasts";
+            return reportApart(policy, context, now -> PolicyStatusFactory.unusable(now, why))
+                    .rescheduleAfter(LATER);
+        }
         EstateKey key = EstateKey.of(policy);
         Optional<EstateRuntime> estate = estates.find(key);
         Optional<String> unusable = estates.unusable(key);
