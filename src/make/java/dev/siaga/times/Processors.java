@@ -16,6 +16,8 @@ final class Processors {
 
     private final Path processes;
     private final String which;
+    private Duration last = Duration.ZERO;
+    private Duration vanished = Duration.ZERO;
 
     private Processors(Path processes, String which) {
         this.processes = processes;
@@ -32,8 +34,24 @@ final class Processors {
         return new Processors(processes, "self");
     }
 
+    /**
+     * When a Pod is killed with all its processes, no parent inherits their time. What was seen of it is kept, so ask
+     * often.
+     */
+    synchronized Duration used() {
+        Duration now = counted();
+        if (now.compareTo(last) < 0) {
+            now = counted(); // A child may have ended just after its parent was read.
+        }
+        if (now.compareTo(last) < 0) {
+            vanished = vanished.plus(last.minus(now));
+        }
+        last = now;
+        return now.plus(vanished);
+    }
+
     /** A machine that doesn't count gives zero. */
-    Duration used() {
+    private Duration counted() {
         try (Stream<Path> folders = Files.list(processes)) {
             long ticks = folders.filter(
                             folder -> folder.getFileName().toString().matches(which))

@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -20,6 +22,8 @@ import org.junit.platform.launcher.TestIdentifier;
  * first test began. {@code tools/test-run} makes a table of them.
  */
 public final class TestTimes implements TestExecutionListener {
+    private static final int COUNT_EVERY_SECONDS = 3;
+
     private static final class Course {
         private final Instant begun;
         private final Duration used;
@@ -45,6 +49,12 @@ public final class TestTimes implements TestExecutionListener {
         this.folder = folder == null ? null : Path.of(folder);
     }
 
+    private void keepCounting() {
+        var _ = Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().daemon().factory())
+                .scheduleWithFixedDelay(processors::used, 0, COUNT_EVERY_SECONDS, TimeUnit.SECONDS);
+    }
+
     @Override
     public void executionStarted(TestIdentifier test) {
         if (folder == null) {
@@ -53,12 +63,13 @@ public final class TestTimes implements TestExecutionListener {
         if (test.isTest()) {
             courses.values().forEach(course -> course.firstTest = earlier(course.firstTest, Instant.now()));
         } else if (ofClass(test) != null) {
-            // What starts a JVM for itself pays for its start.
-            courses.put(
-                    test.getUniqueId(),
-                    first && sandboxed()
-                            ? new Course(started(), Duration.ZERO)
-                            : new Course(Instant.now(), processors.used()));
+            if (first && sandboxed()) {
+                // What starts a JVM for itself pays for its start.
+                courses.put(test.getUniqueId(), new Course(started(), Duration.ZERO));
+                keepCounting();
+            } else {
+                courses.put(test.getUniqueId(), new Course(Instant.now(), processors.used()));
+            }
             first = false;
         }
     }

@@ -24,6 +24,20 @@ class ProcessorsTest {
     }
 
     @Test
+    void the_time_of_a_process_that_no_parent_inherits_is_kept() throws IOException {
+        process("17", "java", "100 0 0 0");
+        process("18", "postgres", "500 0 0 0");
+        var all = Processors.all(processes);
+        assertEquals(Duration.ofSeconds(6), all.used());
+
+        Files.delete(processes.resolve("18/stat"));
+        assertEquals(Duration.ofSeconds(6), all.used());
+
+        process("17", "java", "300 0 0 0");
+        assertEquals(Duration.ofSeconds(8), all.used());
+    }
+
+    @Test
     void a_machine_without_such_files_gives_nothing() {
         assertEquals(Duration.ZERO, Processors.all(processes.resolve("none")).used());
     }
