@@ -1,42 +1,61 @@
 package dev.siaga.app;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.DeadConnections;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.SingleCity;
+import dev.siaga.operator.ApiSockets;
+import dev.siaga.operator.ApiSockets.Silence;
 import dev.siaga.operator.Backlog;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The operator's client, when the machine of its API server dies and another one answers at that address. */
+/** The operator's client at a real API server. */
 class ApiConnectionsIT {
     private static final String OWN = "default";
     private static final int AT_ONCE = 8;
     private static final Duration SOON = Duration.ofSeconds(30);
 
+    private static SingleCity city;
+
     private final Vertx renewing = Vertx.vertx();
     private final ApiConnections connections = new ApiConnections();
-    private SingleCity city;
+    private Config config;
     private KubernetesClient client;
 
-    @BeforeEach
-    void connect(@TempDir Path folder) throws IOException {
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
         city = SingleCity.start(folder);
-        var config = Config.fromKubeconfig(Files.readString(city.kubeconfig()));
+    }
+
+    @AfterAll
+    static void stop() {
+        city.close();
+    }
+
+    @BeforeEach
+    void connect() throws IOException {
+        config = Config.fromKubeconfig(Files.readString(city.kubeconfig()));
         config.setRequestRetryBackoffLimit(0);
         client = connections.client(config, city.client().getKubernetesSerialization(), renewing, new Backlog(), OWN);
     }
@@ -45,9 +64,29 @@ class ApiConnectionsIT {
     void close() {
         connections.close(client);
         renewing.close();
-        city.close();
     }
 
+    @Test
+    void the_api_server_takes_the_cipher_that_costs_least() {
+        var used = new AtomicReference<SSLEngine>();
+        var sockets = new ApiSockets(new Silence(SOON, SOON), renewing) {
+            @Override
+            protected void prepare(SSLEngine engine) {
+                used.set(engine);
+            }
+        };
+
+        try (var own = new KubernetesClientBuilder()
+                .withConfig(config)
+                .withHttpClientFactory(sockets)
+                .build()) {
+            own.leases().inNamespace(OWN).list();
+
+            assertEquals("TLS_CHACHA20_POLY1305_SHA256", used.get().getSession().getCipherSuite());
+        }
+    }
+
+    /** The server's machine dies, and another one answers at its address. */
     @Test
     void at_most_one_request_fails_and_a_watch_shows_what_it_has_missed() {
         var maps = client.configMaps().inNamespace(OWN).inform();

@@ -11,7 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 
 /**
@@ -19,7 +21,16 @@ import javax.net.ssl.TrustManager;
  * processor's instructions for AES, and needs five times as long for it. Peers such as etcd take the client's first
  * choice. The order is made here, since Vert.x loses the one that its options have.
  */
-final class ChaChaFirst extends JdkSSLEngineOptions {
+public final class ChaChaFirst extends JdkSSLEngineOptions {
+    private static final String IN_TLS_13 = "TLS_CHACHA20_POLY1305_SHA256";
+
+    /** The same for a client that makes its TLS by itself. Netty's own list lacks the cipher. */
+    public static void offer(SSLEngine engine) {
+        Stream<String> first = Stream.of(engine.getSupportedCipherSuites()).filter(IN_TLS_13::equals);
+        Stream<String> all = Stream.concat(first, Stream.of(engine.getEnabledCipherSuites()));
+        engine.setEnabledCipherSuites(all.distinct().toArray(String[]::new));
+    }
+
     @Override
     public ChaChaFirst copy() {
         return new ChaChaFirst();
