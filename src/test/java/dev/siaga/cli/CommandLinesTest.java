@@ -26,6 +26,9 @@ class CommandLinesTest {
     private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]*[a-z]");
     private static final Pattern SPAN = Pattern.compile("`(kubectl siaga[^`\n]*)`");
 
+    /** One for all lines: making it takes far longer than a line does. */
+    private static final CommandLine PLUGIN = KubectlSiaga.commandLine();
+
     @Test
     void whatDocumentsTellReadersToTypeIsUnderstood() {
         List<String> wrong = new ArrayList<>();
@@ -50,7 +53,7 @@ class CommandLinesTest {
 
     @Test
     void everyOptionThatThePluginsPageNamesIsOne() {
-        Set<String> options = options(KubectlSiaga.commandLine()).collect(toSet());
+        Set<String> options = options(PLUGIN).collect(toSet());
         Set<String> named = OPTION.matcher(
                         Page.read(Path.of("docs/kubectl-siaga.md")).text())
                 .results()
@@ -90,7 +93,7 @@ class CommandLinesTest {
         String[] words =
                 WORD.matcher(line).results().map(CommandLinesTest::word).toArray(String[]::new);
         try {
-            KubectlSiaga.commandLine().parseArgs(words);
+            PLUGIN.parseArgs(words);
             return Optional.empty();
         } catch (CommandLine.MissingParameterException e) {
             return whole ? Optional.of(line + ": " + e.getMessage()) : Optional.empty();

@@ -55,14 +55,13 @@ class FaultsTest {
 
     @Test
     void every_scenario_prints_a_result_of_its_name() throws IOException {
-        var sources = sources();
+        var named = Pattern.compile("(?:\"|RESULT name=)([a-z0-9-]+)(?=[ \"])")
+                .matcher(sources())
+                .results()
+                .collect(Collectors.groupingBy(found -> found.group(1), Collectors.counting()));
         var silent = Faults.all().stream()
                 .map(Faults::name)
-                .filter(name -> Pattern.compile("(\"|RESULT name=)" + name + "[ \"]")
-                                .matcher(sources)
-                                .results()
-                                .count()
-                        < 2) // one is the annotation
+                .filter(name -> named.getOrDefault(name, 0L) < 2) // one is the annotation
                 .toList();
 
         assertEquals(List.of(), silent);
