@@ -38,10 +38,13 @@ chart: ## Make the Helm chart target/siaga-VERSION.tgz from config/
 	@"$(PACKAGING)/helm" package target/chart/siaga -d target
 
 JAVA_OF_TESTS = "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -Djava.util.logging.manager=org.jboss.logmanager.LogManager -cp "target/test-classes:target/classes:$$(cat target/test.classpath)"
+# With its usual inlining, the second compiler needs more than a minute for our streams and lambdas, and the code is no faster.
+# -Xbatch waits for it: the code that runs meanwhile is slow, and takes the processor from others.
+CHEAP_COMPILER = -Xbatch -XX:MaxInlineLevel=4 -XX:InlineSmallCode=500 -XX:FreqInlineSize=50
 # One history is told before the second compiler's work pays.
-SIMULATE = "$(JDK)/bin/java" --add-exports java.base/jdk.internal.vm=ALL-UNNAMED -XX:+UseSerialGC -Xmx512m \
-	  $(if $(filter 1,$(SEEDS)),-XX:TieredStopAtLevel=1) \
-	  -cp "target/test-classes:target/classes:$$(cat target/test.classpath)" dev.siaga.simulation.SimulateMain
+JAVA_OF_HISTORIES = "$(JDK)/bin/java" --add-exports java.base/jdk.internal.vm=ALL-UNNAMED -XX:+UseSerialGC -Xmx512m \
+	  $(if $(filter 1,$(SEEDS)),-XX:TieredStopAtLevel=1,$(CHEAP_COMPILER)) \
+	  -cp "target/test-classes:target/classes:$$(cat target/test.classpath)"
 
 HEAP = 256m
 IN_SANDBOX = tools/sandbox/run "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx$(HEAP) --enable-native-access=ALL-UNNAMED \
@@ -144,15 +147,19 @@ check: jdk ## Formatting, compiler warnings, architecture rules, licences of wha
 	@tools/check-licences target/siaga.cdx.json
 	@$(MAKE) --no-print-directory crds-fresh bundle-fresh workflows scripts
 
+# The tests of these packages only compute. They run beside Maven, in a JVM of their own; `mvn test` still runs them itself.
+PURE = dev.siaga.rules dev.siaga.simulation
+NOT_PURE = '-Dsurefire.excludes=$(shell printf '%s/**,' $(subst .,/,$(PURE)))**/*$$*'
+
 .PHONY: test-unit
-test-unit: jdk ## The tests that need no processes (about three minutes)
-	$(MVN) test
+test-unit: jdk target/test.classpath ## The tests that need no processes (two to four minutes)
+	@tools/test-run --beside-tests=pure-tests $(MVN) test $(NOT_PURE)
 
 # $(1): options of Maven; $(2): variables of what judges the rights; $(3): more tools that these tests need. All are installed first, since the tests' sandbox has no network.
 define run-tests
 @tools/install packaging conftest cert-manager percona zalando$(3) >/dev/null
 @rm -rf target/audit
-@tools/test-run $(MVN) verify -DskipITs=false$(1)
+@tools/test-run --beside-compiler=beside-compiling --beside-tests=pure-tests-and-histories $(MVN) verify $(NOT_PURE) -DskipITs=false$(1)
 +@$(MAKE) --no-print-directory crds-fresh rights$(2)
 endef
 
@@ -171,7 +178,7 @@ NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentR
 test-native: jdk target/test.classpath ## The plugin, the page, restarts and failovers, with the executable that make native built (EXECUTABLE=)
 	@$(NEED_EXECUTABLE)
 	@tools/install packaging >/dev/null
-	@SIAGA_NATIVE="$(EXECUTABLE)" tools/test-run $(MVN) verify -DskipITs=false -DexcludedGroups=none -Dtest=$(NATIVE_UNIT) -Dit.test=$(NATIVE_REAL)
+	@SIAGA_NATIVE="$(EXECUTABLE)" tools/test-run --beside-compiler=beside-compiling $(MVN) verify -DskipITs=false -DexcludedGroups=none -Dtest=$(NATIVE_UNIT) -Dit.test=$(NATIVE_REAL)
 
 # tools/test-run does this while Maven compiles, which needs one processor.
 .PHONY: beside-compiling
@@ -180,10 +187,11 @@ beside-compiling:
 	@tools/image-base native target/image/native-base
 	@$(MVN) -q spotless:check
 
-# tools/test-run plays them beside the unit tests, which need one processor.
-.PHONY: histories
-histories:
-	@exec nice -n 10 $(SIMULATE) 3900 100 3 1
+# tools/test-run runs them beside the other unit tests, which need one processor. The lock is for tools/sandbox/bin/java.
+.PHONY: pure-tests pure-tests-and-histories
+pure-tests-and-histories: HISTORIES = 3900 100 3 2
+pure-tests pure-tests-and-histories:
+	@SIAGA_TIMES=target/times exec flock --no-fork target/histories.lock $(JAVA_OF_HISTORIES) -ea dev.siaga.simulation.PureTestsMain "$(PURE)" $(HISTORIES)
 
 # What the tests asked of the API servers, against what config/rbac grants.
 .PHONY: rights

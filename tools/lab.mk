@@ -96,7 +96,7 @@ THREADS ?= 2
 .PHONY: simulate
 simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=3 or 5 (SEEDS=1 tells one; MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
 	@$(MVN) -q test-compile
-	@$(SIMULATE) $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)"
+	@$(JAVA_OF_HISTORIES) dev.siaga.simulation.SimulateMain $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)"
 
 MINUTES ?= 30
 SEED ?= 1

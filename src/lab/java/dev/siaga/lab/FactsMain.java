@@ -1,19 +1,14 @@
 package dev.siaga.lab;
 
-import java.io.PrintWriter;
 import java.util.List;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** {@code make facts}: tries what Siaga takes for granted of another program on that program itself. Its arguments are what is tried, for the reader, and the test classes. */
 public final class FactsMain {
-    private static final int STACK_LINES = 12;
-
     private FactsMain() {}
 
     /** Exits with 1 when one of the facts is none. */
@@ -22,16 +17,14 @@ public final class FactsMain {
     }
 
     private static boolean hold(String what, List<String> facts) {
-        var heard = new SummaryGeneratingListener();
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(facts.stream().map(DiscoverySelectors::selectClass).toList())
-                .build();
-        LauncherFactory.create().execute(request, heard, new Told());
-        var summary = heard.getSummary();
-        summary.printFailuresTo(new PrintWriter(System.out, true), STACK_LINES);
-        var wrong = summary.getTotalFailureCount();
-        System.out.printf("RESULT name=facts of=%s true=%d wrong=%d%n", what, summary.getTestsSucceededCount(), wrong);
-        return wrong == 0 && summary.getTestsSucceededCount() > 0;
+        var launch = TestLaunch.of(
+                LauncherDiscoveryRequestBuilder.request()
+                        .selectors(facts.stream()
+                                .map(DiscoverySelectors::selectClass)
+                                .toList()),
+                new Told());
+        System.out.printf("RESULT name=facts of=%s true=%d wrong=%d%n", what, launch.passed(), launch.failed());
+        return launch.green();
     }
 
     private static final class Told implements TestExecutionListener {

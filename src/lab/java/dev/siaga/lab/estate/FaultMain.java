@@ -3,21 +3,17 @@ package dev.siaga.lab.estate;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.siaga.lab.Program;
+import dev.siaga.lab.TestLaunch;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * {@code make fault}: without an argument lists the scenarios, with {@code find NAME} says what one shows, and with {@code play NAME} plays it, told as it
  * happens. The last line is then the scenario's {@code RESULT}.
  */
 public final class FaultMain {
-    private static final int STACK_LINES = 20;
-
     private FaultMain() {}
 
     /** Exits with 1 when there is no such scenario, or when it failed. */
@@ -59,13 +55,8 @@ public final class FaultMain {
     }
 
     private static boolean passes(Method scenario) {
-        var heard = new SummaryGeneratingListener();
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(scenario.getDeclaringClass(), scenario))
-                .build();
-        LauncherFactory.create().execute(request, heard);
-        var summary = heard.getSummary();
-        summary.printFailuresTo(new PrintWriter(System.out, true), STACK_LINES);
-        return summary.getTotalFailureCount() == 0 && summary.getTestsSucceededCount() == 1;
+        var launch = TestLaunch.of(LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectMethod(scenario.getDeclaringClass(), scenario)));
+        return launch.green() && launch.passed() == 1;
     }
 }
