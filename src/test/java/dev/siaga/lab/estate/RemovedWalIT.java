@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,11 +20,16 @@ import org.junit.jupiter.api.Test;
 /** Members and cities that are so far behind that nobody keeps the log they need. */
 @Tag("slow")
 class RemovedWalIT extends WaitingCommitsScenario {
-    /** Siaga waits for the lab's {@code rto} of a minute, and two cities are cloned one after the other. */
+    /** Siaga waits for the {@code rto}, and two cities are cloned one after the other. */
     private static final Duration TO_CLONE = PATIENCE.multipliedBy(2);
 
     /** Two more of Siaga's looks at such members. */
     private static final Duration TWO_LOOKS = Duration.ofSeconds(30);
+
+    @BeforeAll
+    void wait_less() {
+        patchPolicy("{\"rto\": \"30s\"}");
+    }
 
     @Test
     @Order(1)
@@ -77,6 +83,7 @@ class RemovedWalIT extends WaitingCommitsScenario {
                         "the old primary to tell its end",
                         PATIENCE,
                         () -> former.status().position() > 0);
+        awaitStreamsFrom(next);
         leaveBehind(new Feed(running().estate().awaitPrimary(), former));
 
         lab().healAll();
@@ -102,6 +109,23 @@ class RemovedWalIT extends WaitingCommitsScenario {
             assertTrue(announces(city, "WalRemoved"), city + " told why");
             assertFalse(announces(city, "Forked"), city + " had no fork");
         }
+    }
+
+    /** A member that has yet to connect would be shut out too. */
+    private void awaitStreamsFrom(City next) {
+        var primary = running().estate().awaitPrimary();
+        var members = others().stream()
+                .flatMap(city -> running().estate().members(city).stream())
+                .filter(member -> !member.address().equals(primary.address()))
+                .toList();
+        long written = primary.status().position();
+        running()
+                .until(
+                        "the rest to stream from " + next,
+                        PATIENCE,
+                        () -> members.stream()
+                                .map(DatabaseMember::status)
+                                .allMatch(status -> status.isStreaming() && status.position() >= written));
     }
 
     private void leaveBehind(Feed... feeds) throws SQLException {
