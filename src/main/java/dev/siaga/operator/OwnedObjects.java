@@ -63,6 +63,11 @@ public final class OwnedObjects {
         return client.genericKubernetesResources(context).inNamespace(namespace).withName(name);
     }
 
+    /** Deletes what was found, and never what somebody has made under its name since. */
+    public void delete(GenericKubernetesResource found) {
+        new SameObject(client, found, kind.plural()).delete();
+    }
+
     /** An object as it should be, in its owner's namespace. */
     public static GenericKubernetesResource manifest(
             Kind kind, HasMetadata owner, String name, Map<String, String> labels, Map<String, Object> spec) {

@@ -11,13 +11,20 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Changes the object that was seen in a namespace, and never the next one of its name. A watch may be behind, and a
  * request may arrive late. If the object is gone, nothing happens.
  */
-public record SameObject(KubernetesClient client, HasMetadata seen) {
+public record SameObject(KubernetesClient client, HasMetadata seen, String plural) {
+    /** For a kind that has a class of its own. */
+    public SameObject(KubernetesClient client, HasMetadata seen) {
+        this(client, seen, seen.getPlural());
+    }
+
     public void delete() {
         delete(options());
     }
@@ -39,12 +46,31 @@ public record SameObject(KubernetesClient client, HasMetadata seen) {
     public boolean merge(ObjectNode patch) {
         ObjectNode bound = patch.deepCopy();
         bound.withObjectProperty("metadata").put("uid", seen.getMetadata().getUid());
+        return patch(PatchContext.of(PatchType.JSON_MERGE), bound.toString()).isPresent();
+    }
+
+    /** Nothing stays of what others have added to its spec. Answers the object as it is then, if it was still there. */
+    public Optional<HasMetadata> replaceSpec(Object spec) {
+        var steps = List.of(
+                Map.of(
+                        "op",
+                        "replace",
+                        "path",
+                        "/metadata/uid",
+                        "value",
+                        seen.getMetadata().getUid()),
+                Map.of("op", "replace", "path", "/spec", "value", spec));
+        return patch(
+                Apply.by(PatchType.JSON), client.getKubernetesSerialization().asJson(steps));
+    }
+
+    /** The patch must name the uid: an API server lets nobody change that. */
+    private Optional<HasMetadata> patch(PatchContext how, String text) {
         try {
-            client.resource(seen).patch(PatchContext.of(PatchType.JSON_MERGE), bound.toString());
-            return true;
+            return Optional.of(client.resource(seen).patch(how, text));
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND || hasAnotherUid(e)) {
-                return false;
+                return Optional.empty();
             }
             throw e;
         }
@@ -76,8 +102,8 @@ public record SameObject(KubernetesClient client, HasMetadata seen) {
 
     private String path() {
         ObjectMeta meta = seen.getMetadata();
-        String version = HasMetadata.getApiVersion(seen.getClass());
+        String version = seen.getApiVersion();
         String root = version.contains("/") ? "/apis" : "/api";
-        return String.join("/", root, version, "namespaces", meta.getNamespace(), seen.getPlural(), meta.getName());
+        return String.join("/", root, version, "namespaces", meta.getNamespace(), plural, meta.getName());
     }
 }

@@ -59,7 +59,7 @@ class PrometheusRules {
         try {
             GenericKubernetesResource found = resource(slo).get();
             if (found != null && OwnedObjects.ours(found, slo)) {
-                resource(slo).delete();
+                objects.delete(found);
             }
             return Optional.empty();
         } catch (KubernetesClientException e) {

@@ -51,7 +51,7 @@ class DnsEndpoints {
                     answers.stream().flatMap(answer -> records(answer, found)).toList();
             if (records.isEmpty()) {
                 if (found != null) {
-                    resource.delete();
+                    objects.delete(found);
                 }
                 return new Outcome.Holds(records);
             }

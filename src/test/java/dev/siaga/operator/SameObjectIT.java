@@ -11,14 +11,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.api.Definitions;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.lab.Force;
+import dev.siaga.lab.Patience;
 import dev.siaga.lab.SingleCity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpecBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -92,6 +95,43 @@ class SameObjectIT {
 
         same.delete();
         assertFalse(stays(same.seen()));
+    }
+
+    @Test
+    void a_new_spec_takes_the_place_of_all_that_was_there_but_not_in_the_next_one() {
+        var wanted =
+                new PodDisruptionBudgetSpecBuilder().withNewMaxUnavailable(1).build();
+        var same = new SameObject(client, Kind.BUDGET.create("repaired"));
+        assertEquals(wanted, ((PodDisruptionBudget) same.replaceSpec(wanted).orElseThrow()).getSpec());
+
+        Force.delete(client.resource(same.seen()));
+        assertEquals(Optional.empty(), same.replaceSpec(wanted));
+
+        HasMetadata next = Kind.BUDGET.create("repaired");
+        assertEquals(Optional.empty(), same.replaceSpec(wanted));
+        assertEquals(next, client.resource(next).get());
+    }
+
+    @Test
+    void the_same_holds_for_a_kind_of_another_operator() {
+        city.applyManifests("src/test/resources/dns/dnsendpoint-crd.yaml");
+        var kind = new OwnedObjects.Kind("externaldns.k8s.io", "v1alpha1", "DNSEndpoint", "dnsendpoints");
+        var objects = new OwnedObjects(client, kind);
+        var names = objects.named("default", "names");
+        var manifest = OwnedObjects.manifest(kind, Kind.INCIDENT.create("owner"), "names", Map.of(), Map.of());
+        Patience.untilDone(
+                "the first of a new kind",
+                Duration.ofSeconds(30),
+                () -> names.patch(Apply.AS_SIAGA, manifest),
+                KubernetesClientException.class::isInstance);
+        var first = names.get();
+
+        objects.delete(first);
+        assertNull(names.get());
+
+        var next = names.patch(Apply.AS_SIAGA, manifest);
+        objects.delete(first);
+        assertEquals(next, names.get());
     }
 
     @Test
