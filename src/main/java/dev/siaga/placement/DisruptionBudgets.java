@@ -12,10 +12,8 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpecBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -33,12 +31,16 @@ class DisruptionBudgets {
         this.client = client;
     }
 
-    /** The budgets that hold for a group: Siaga's own, made if there is no other, or those of others. Empty until they were listed. */
-    List<PodDisruptionBudget> ensure(Group group, OwnerReference owner) {
-        return in(group.estate()).map(all -> ensure(group, owner, all)).orElse(List.of());
+    /**
+     * The budgets that hold for a group: Siaga's own, made if there is no other, or those of others. Empty while that
+     * isn't known: they weren't listed yet, or the own one has gone since.
+     */
+    Optional<List<PodDisruptionBudget>> ensure(Group group, OwnerReference owner) {
+        return in(group.estate()).flatMap(all -> ensure(group, owner, all));
     }
 
-    private List<PodDisruptionBudget> ensure(Group group, OwnerReference owner, List<PodDisruptionBudget> all) {
+    private Optional<List<PodDisruptionBudget>> ensure(
+            Group group, OwnerReference owner, List<PodDisruptionBudget> all) {
         Optional<PodDisruptionBudget> named = all.stream()
                 .filter(budget -> budget.getMetadata().getName().equals(group.budgetName()))
                 .findFirst();
@@ -53,36 +55,25 @@ class DisruptionBudgets {
                 .toList();
         if (!others.isEmpty()) {
             own.ifPresent(budget -> new SameObject(client, budget).delete());
-            return others;
+            return Optional.of(others);
         }
         PodDisruptionBudgetSpec wanted = spec(group);
         if (own.isPresent() && same(own.get().getSpec(), wanted)) {
-            return List.of(own.get());
+            return own.map(List::of);
         }
         boolean taken = named.isPresent() && own.isEmpty();
         if (!group.wantsBudget() || taken && group.pods().isEmpty()) {
-            return own.map(List::of).orElse(List.of());
+            return Optional.of(own.stream().toList());
         }
         if (taken) {
             throw new Declined("somebody else's has this name, and selects none of these Pods: rename or delete it");
         }
-        return List.of(own.map(found -> replace(found, wanted))
-                .orElseGet(() -> client.resource(budget(group, wanted, owner)).patch(Apply.AS_SIAGA)));
-    }
-
-    /** An apply would keep what somebody has added, and a budget with both of its limits is refused. */
-    private PodDisruptionBudget replace(PodDisruptionBudget own, PodDisruptionBudgetSpec wanted) {
-        String patch = client.getKubernetesSerialization()
-                .asJson(List.of(
-                        Map.of(
-                                "op",
-                                "test",
-                                "path",
-                                "/metadata/uid",
-                                "value",
-                                own.getMetadata().getUid()),
-                        Map.of("op", "replace", "path", "/spec", "value", wanted)));
-        return client.resource(own).patch(Apply.by(PatchType.JSON), patch);
+        if (own.isEmpty()) {
+            return Optional.of(
+                    List.of(client.resource(budget(group, wanted, owner)).patch(Apply.AS_SIAGA)));
+        }
+        // An apply would keep what somebody has added, and a budget with both of its limits is refused.
+        return new SameObject(client, own.get()).replaceSpec(wanted).map(now -> List.of((PodDisruptionBudget) now));
     }
 
     /** Deletes the own budgets of an estate that no group wants any longer. */

@@ -26,13 +26,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Singleton;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -41,8 +41,8 @@ import org.jboss.logging.Logger;
 @Singleton
 class GroupKeeper {
     private static final Logger LOG = Logger.getLogger(GroupKeeper.class);
-    private static final Optional<String> UNBUDGETED =
-            Optional.of("its PodDisruptionBudget, which would keep the others at work, can't be written");
+    private static final Optional<String> UNBUDGETED = Optional.of(
+            "its PodDisruptionBudget, which would keep the others at work, isn't known yet or can't be written");
 
     private final AtOnce api;
     private final DisruptionBudgets budgets;
@@ -124,14 +124,14 @@ class GroupKeeper {
         };
     }
 
-    /** Empty when the group's own can't be written: how the group stands is told all the same. */
+    /** Empty when they aren't known, or the group's own can't be written: how the group stands is told all the same. */
     private Optional<List<PodDisruptionBudget>> budgets(CityCluster city, Group group) {
-        List<PodDisruptionBudget> holding = new ArrayList<>();
-        boolean taken = refusals.guard(
+        var holding = new AtomicReference<Optional<List<PodDisruptionBudget>>>(Optional.empty());
+        refusals.guard(
                 Refusals.Whose.of(city),
                 "PodDisruptionBudget " + group.budgetName(),
-                () -> holding.addAll(budgets.ensure(group, owner(city))));
-        return taken ? Optional.of(holding) : Optional.empty();
+                () -> holding.set(budgets.ensure(group, owner(city))));
+        return holding.get();
     }
 
     /** Empty when a budget forbids it. The uid keeps a successor of the same name out of it. */

@@ -93,6 +93,19 @@ class GroupKeeperTest {
         assertEquals(0, evictions());
     }
 
+    /** The status remembers since when they share a Node, so an operator that has just started is ready to evict. */
+    @Test
+    void nobodyIsEvictedBeforeTheBudgetsAreListed() {
+        server.expect().post().withPath(EVICTION).andReturn(201, "{}").always();
+
+        Standing standing = follow(new DisruptionBudgets(client), CROWDED, CROWDED);
+
+        assertEquals("Waiting", standing.reason());
+        assertTrue(standing.message().contains("isn't known yet"), standing::message);
+        assertEquals(List.of(), refusals.of(Whose.of(city)));
+        assertEquals(0, evictions());
+    }
+
     @Test
     void aMissingPodIsWaitedForButNotThoseOfOthersThatABudgetCountsToo() {
         server.expect().post().withPath(EVICTION).andReturn(201, "{}").always();
@@ -121,10 +134,14 @@ class GroupKeeperTest {
     }
 
     private Standing follow(Look... looks) {
+        return follow(new Budgets(), looks);
+    }
+
+    private Standing follow(DisruptionBudgets budgets, Look... looks) {
         Iterator<Look> next = List.of(looks).iterator();
         Group group = new Group(
                 new EstateKey("shop", "orders"), "members", MEMBERS, Optional.of(1), true, false, List.of(pod("db-1")));
-        return new GroupKeeper(client, new Budgets(), new RoomyNode(), new Announcer(client), refusals)
+        return new GroupKeeper(client, budgets, new RoomyNode(), new Announcer(client), refusals)
                 .follow(
                         city,
                         GivenEstate.of(group.estate(), GivenEstate.JAKARTA),
@@ -169,11 +186,11 @@ class GroupKeeperTest {
         }
 
         @Override
-        List<PodDisruptionBudget> ensure(Group group, OwnerReference owner) {
+        Optional<List<PodDisruptionBudget>> ensure(Group group, OwnerReference owner) {
             if (budgetRefused) {
                 throw new KubernetesClientException("no budgets here", 403, null);
             }
-            return holding;
+            return Optional.of(holding);
         }
     }
 
