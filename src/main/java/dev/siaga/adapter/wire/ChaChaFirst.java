@@ -26,9 +26,9 @@ public final class ChaChaFirst extends JdkSSLEngineOptions {
 
     /** The same for a client that makes its TLS by itself. Netty's own list lacks the cipher. */
     public static void offer(SSLEngine engine) {
-        Stream<String> first = Stream.of(engine.getSupportedCipherSuites()).filter(IN_TLS_13::equals);
-        Stream<String> all = Stream.concat(first, Stream.of(engine.getEnabledCipherSuites()));
-        engine.setEnabledCipherSuites(all.distinct().toArray(String[]::new));
+        Stream<String> lacking = Stream.of(engine.getSupportedCipherSuites()).filter(IN_TLS_13::equals);
+        Stream<String> all = Stream.concat(Stream.of(engine.getEnabledCipherSuites()), lacking);
+        engine.setEnabledCipherSuites(inOrder(all.toList()).toArray(String[]::new));
     }
 
     @Override
