@@ -5,7 +5,6 @@ import dev.siaga.lab.TestLaunch;
 import java.util.Arrays;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -24,7 +23,10 @@ public final class PureTestsMain {
     public static void main(String[] args) {
         Logger.getLogger("").setLevel(Level.OFF);
         Program.end(() -> {
-            boolean passed = pass(args[0].split(" "));
+            boolean passed = true;
+            for (String name : args[0].split(" ")) {
+                passed &= pass(name);
+            }
             if (passed && args.length > 1) {
                 SimulateMain.main(Arrays.copyOfRange(args, 1, args.length));
             }
@@ -32,16 +34,15 @@ public final class PureTestsMain {
         });
     }
 
-    private static boolean pass(String[] packages) {
+    /** Each package by itself: a name without tests must not hide behind the others. */
+    private static boolean pass(String name) {
         long began = System.nanoTime();
         var launch = TestLaunch.of(LauncherDiscoveryRequestBuilder.request()
-                .selectors(Stream.of(packages)
-                        .map(DiscoverySelectors::selectPackage)
-                        .toList())
+                .selectors(DiscoverySelectors.selectPackage(name))
                 .filters(ClassNameFilter.includeClassNamePatterns(UNIT_TESTS)));
         System.out.printf(
-                "RESULT name=pure-tests passed=%d failed=%d seconds=%d%n",
-                launch.passed(), launch.failed(), (System.nanoTime() - began) / World.S);
+                "RESULT name=pure-tests package=%s passed=%d failed=%d seconds=%d%n",
+                name, launch.passed(), launch.failed(), (System.nanoTime() - began) / World.S);
         return launch.green();
     }
 }

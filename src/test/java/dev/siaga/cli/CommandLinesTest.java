@@ -84,6 +84,15 @@ class CommandLinesTest {
                         .toList());
     }
 
+    @Test
+    void anEarlierLineExcusesNothing() {
+        for (String earlier :
+                List.of("switchover --help", "switchover --to bandung", "switchover --to bandung --no-such")) {
+            assertEquals(earlier.endsWith("--no-such"), trouble(earlier, true).isPresent(), earlier);
+            assertTrue(trouble("switchover", true).isPresent(), "after " + earlier);
+        }
+    }
+
     private static Stream<String> commands(String line) {
         return COMMAND.matcher(line).results().map(found -> found.group(1));
     }
