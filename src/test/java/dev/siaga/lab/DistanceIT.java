@@ -18,13 +18,14 @@ class DistanceIT {
                 talk, _ = server.accept()
                 talk.close()
             """;
+    /** The quickest of several: a busy machine only adds time. */
     private static final String ASK = """
             import socket, time
             def took():
                 begun = time.monotonic()
                 socket.create_connection(('%s', 7001), 5).close()
                 return time.monotonic() - begun
-            print(sorted(took() for _ in range(9))[4] * 1000)
+            print(min(took() for _ in range(9)) * 1000)
             """;
 
     @Test
@@ -32,9 +33,9 @@ class DistanceIT {
         var network = Network.create(TWO);
         var answers = listen();
         try {
-            try (var _ = Distance.between(TWO, Duration.ofMillis(60))) {
+            try (var _ = Distance.between(TWO, Duration.ofMillis(200))) {
                 var far = ask();
-                assertTrue(far >= 60 && far < 90, "there and back: " + far + " ms");
+                assertTrue(far >= 200 && far < 300, "there and back: " + far + " ms");
             }
             var near = ask();
             assertTrue(near < 20, "without the distance: " + near + " ms");
