@@ -11,7 +11,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.api.Definitions;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.lab.Force;
-import dev.siaga.lab.Patience;
 import dev.siaga.lab.SingleCity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -21,7 +20,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -113,18 +111,13 @@ class SameObjectIT {
     }
 
     @Test
-    void the_same_holds_for_a_kind_of_another_operator() {
-        city.applyManifests("src/test/resources/dns/dnsendpoint-crd.yaml");
+    void the_same_holds_for_a_kind_of_another_operator() throws IOException {
+        Definitions.install(client, Path.of("src/test/resources/dns/dnsendpoint-crd.yaml"));
         var kind = new OwnedObjects.Kind("externaldns.k8s.io", "v1alpha1", "DNSEndpoint", "dnsendpoints");
         var objects = new OwnedObjects(client, kind);
         var names = objects.named("default", "names");
         var manifest = OwnedObjects.manifest(kind, Kind.INCIDENT.create("owner"), "names", Map.of(), Map.of());
-        Patience.untilDone(
-                "the first of a new kind",
-                Duration.ofSeconds(30),
-                () -> names.patch(Apply.AS_SIAGA, manifest),
-                KubernetesClientException.class::isInstance);
-        var first = names.get();
+        var first = names.patch(Apply.AS_SIAGA, manifest);
 
         objects.delete(first);
         assertNull(names.get());
