@@ -167,7 +167,7 @@ public class PatroniMembers implements EstateFollower {
 
     private boolean expel(Pod pod) {
         try {
-            new SameObject(client, pod).deleteWithin(Duration.ofSeconds(1));
+            new SameObject<>(client, pod).deleteWithin(Duration.ofSeconds(1));
             return true;
         } catch (KubernetesClientException _) {
             return false;

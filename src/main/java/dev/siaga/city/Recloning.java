@@ -122,7 +122,7 @@ public class Recloning {
 
     private void delete(HasMetadata object) {
         if (object.getMetadata().getDeletionTimestamp() == null) {
-            new SameObject(client, object).delete();
+            new SameObject<>(client, object).delete();
         }
     }
 

@@ -135,7 +135,7 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
                 .guard(
                         Whose.of(incident),
                         "its annotation " + Origin.KNOWN_AS,
-                        () -> new SameObject(client, incident).merge(patch));
+                        () -> new SameObject<>(client, incident).merge(patch));
     }
 
     private UpdateControl<Incident> handOver(Incident incident, Facts facts, String to, Instant now) {
@@ -153,7 +153,7 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
         Course before = here.course().orElseGet(() -> Course.begin(facts, now));
         IncidentDecider.Outcome outcome = IncidentDecider.run(facts, before, now);
         if (outcome.last() instanceof IncidentDecision.Expire) {
-            new SameObject(client, incident).deleteIfUnchanged();
+            new SameObject<>(client, incident).deleteIfUnchanged();
             return UpdateControl.noUpdate();
         }
         if (!archives.keep(incident, outcome.gone(), now)) {

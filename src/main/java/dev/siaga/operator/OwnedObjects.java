@@ -65,7 +65,7 @@ public final class OwnedObjects {
 
     /** Deletes what was found, and never what somebody has made under its name since. */
     public void delete(GenericKubernetesResource found) {
-        new SameObject(client, found, kind.plural()).delete();
+        new SameObject<>(client, found, kind.plural()).delete();
     }
 
     /** An object as it should be, in its owner's namespace. */

@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -80,13 +82,22 @@ public class Refusals {
 
     /** Takes a step. False when it was refused: that is remembered, and whoever takes the step goes on with the next. */
     public boolean guard(Whose whose, String what, Runnable step) {
+        return answerOf(whose, what, () -> {
+                    step.run();
+                    return Optional.of(what);
+                })
+                .isPresent();
+    }
+
+    /** The same for a step that may find something. Empty when it was refused. */
+    public <T> Optional<T> answerOf(Whose whose, String what, Supplier<Optional<T>> step) {
         try {
-            step.run();
+            Optional<T> answer = step.get();
             taken(whose, what);
-            return true;
+            return answer;
         } catch (RuntimeException e) {
             refused(whose, what, e);
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -19,9 +19,9 @@ import java.util.Optional;
  * Changes the object that was seen in a namespace, and never the next one of its name. A watch may be behind, and a
  * request may arrive late. If the object is gone, nothing happens.
  */
-public record SameObject(KubernetesClient client, HasMetadata seen, String plural) {
+public record SameObject<T extends HasMetadata>(KubernetesClient client, T seen, String plural) {
     /** For a kind that has a class of its own. */
-    public SameObject(KubernetesClient client, HasMetadata seen) {
+    public SameObject(KubernetesClient client, T seen) {
         this(client, seen, seen.getPlural());
     }
 
@@ -50,7 +50,7 @@ public record SameObject(KubernetesClient client, HasMetadata seen, String plura
     }
 
     /** Nothing stays of what others have added to its spec. Answers the object as it is then, if it was still there. */
-    public Optional<HasMetadata> replaceSpec(Object spec) {
+    public Optional<T> replaceSpec(Object spec) {
         var steps = List.of(
                 Map.of(
                         "op",
@@ -65,7 +65,7 @@ public record SameObject(KubernetesClient client, HasMetadata seen, String plura
     }
 
     /** The patch must name the uid: an API server lets nobody change that. */
-    private Optional<HasMetadata> patch(PatchContext how, String text) {
+    private Optional<T> patch(PatchContext how, String text) {
         try {
             return Optional.of(client.resource(seen).patch(how, text));
         } catch (KubernetesClientException e) {

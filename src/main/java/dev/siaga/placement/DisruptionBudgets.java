@@ -54,7 +54,7 @@ class DisruptionBudgets {
                                 pod.getMetadata().getLabels())))
                 .toList();
         if (!others.isEmpty()) {
-            own.ifPresent(budget -> new SameObject(client, budget).delete());
+            own.ifPresent(budget -> new SameObject<>(client, budget).delete());
             return Optional.of(others);
         }
         PodDisruptionBudgetSpec wanted = spec(group);
@@ -73,7 +73,7 @@ class DisruptionBudgets {
                     List.of(client.resource(budget(group, wanted, owner)).patch(Apply.AS_SIAGA)));
         }
         // An apply would keep what somebody has added, and a budget with both of its limits is refused.
-        return new SameObject(client, own.get()).replaceSpec(wanted).map(now -> List.of((PodDisruptionBudget) now));
+        return new SameObject<>(client, own.get()).replaceSpec(wanted).map(List::of);
     }
 
     /** Deletes the own budgets of an estate that no group wants any longer. */
@@ -82,7 +82,7 @@ class DisruptionBudgets {
                 .flatMap(List::stream)
                 .filter(budget -> estate.marks(budget)
                         && !wanted.contains(budget.getMetadata().getName()))
-                .forEach(budget -> new SameObject(client, budget).delete());
+                .forEach(budget -> new SameObject<>(client, budget).delete());
     }
 
     private synchronized Optional<List<PodDisruptionBudget>> in(EstateKey estate) {

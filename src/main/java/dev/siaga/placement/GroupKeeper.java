@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -126,12 +125,10 @@ class GroupKeeper {
 
     /** Empty when they aren't known, or the group's own can't be written: how the group stands is told all the same. */
     private Optional<List<PodDisruptionBudget>> budgets(CityCluster city, Group group) {
-        var holding = new AtomicReference<Optional<List<PodDisruptionBudget>>>(Optional.empty());
-        refusals.guard(
+        return refusals.answerOf(
                 Refusals.Whose.of(city),
                 "PodDisruptionBudget " + group.budgetName(),
-                () -> holding.set(budgets.ensure(group, owner(city))));
-        return holding.get();
+                () -> budgets.ensure(group, owner(city)));
     }
 
     /** Empty when a budget forbids it. The uid keeps a successor of the same name out of it. */

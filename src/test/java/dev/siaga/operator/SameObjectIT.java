@@ -71,7 +71,7 @@ class SameObjectIT {
     @ParameterizedTest
     @EnumSource
     void the_next_one_of_that_name_is_neither_deleted_nor_changed(Kind kind) {
-        var late = new SameObject(client, kind.create("replaced"));
+        var late = new SameObject<>(client, kind.create("replaced"));
         Force.delete(client.resource(late.seen()));
         HasMetadata next = kind.create("replaced");
 
@@ -85,7 +85,7 @@ class SameObjectIT {
     @ParameterizedTest
     @EnumSource
     void an_edit_saves_it_only_from_the_deletion_that_asks_for_none(Kind kind) {
-        var same = new SameObject(client, kind.create("edited"));
+        var same = new SameObject<>(client, kind.create("edited"));
         assertTrue(same.merge(label("payments")));
 
         same.deleteIfUnchanged();
@@ -99,7 +99,7 @@ class SameObjectIT {
     void a_new_spec_takes_the_place_of_all_that_was_there_but_not_in_the_next_one() {
         var wanted =
                 new PodDisruptionBudgetSpecBuilder().withNewMaxUnavailable(1).build();
-        var same = new SameObject(client, Kind.BUDGET.create("repaired"));
+        var same = new SameObject<>(client, Kind.BUDGET.create("repaired"));
         assertEquals(wanted, ((PodDisruptionBudget) same.replaceSpec(wanted).orElseThrow()).getSpec());
 
         Force.delete(client.resource(same.seen()));
@@ -129,7 +129,7 @@ class SameObjectIT {
 
     @Test
     void one_that_is_gone_is_no_refusal() {
-        var same = new SameObject(client, Kind.INCIDENT.create("gone"));
+        var same = new SameObject<>(client, Kind.INCIDENT.create("gone"));
         same.deleteIfUnchanged();
         assertNull(client.resource(same.seen()).get());
 
@@ -140,7 +140,7 @@ class SameObjectIT {
 
     @Test
     void a_patch_that_is_invalid_for_another_reason_is_refused() {
-        var same = new SameObject(client, Kind.INCIDENT.create("invalid"));
+        var same = new SameObject<>(client, Kind.INCIDENT.create("invalid"));
 
         var refusal = assertThrows(KubernetesClientException.class, () -> same.merge(label("no label has blanks")));
 

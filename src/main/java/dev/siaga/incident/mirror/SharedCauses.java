@@ -215,7 +215,7 @@ public class SharedCauses {
     private void merge(Incident incident, Head into) {
         var patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("mergedInto", into.keeper() + "/" + into.name());
-        if (new SameObject(client, incident).merge(patch)) {
+        if (new SameObject<>(client, incident).merge(patch)) {
             LOG.infof(
                     "incident=%s/%s has the cause of %s, which goes on in %s",
                     incident.getMetadata().getNamespace(),

@@ -70,7 +70,7 @@ public class PagerAnswers {
                 .get();
         // While the pager was asked, another incident may have got the name. Nobody has taken that one on.
         if (named != null && Origin.uid(named).equals(subject.identity().uid())) {
-            new SameObject(client, named).merge(patch);
+            new SameObject<>(client, named).merge(patch);
         }
     }
 }
