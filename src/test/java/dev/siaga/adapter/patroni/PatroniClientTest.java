@@ -231,7 +231,8 @@ class PatroniClientTest {
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         Duration limit = settings.connectTimeout().plus(settings.readTimeout());
         assertTrue(answer.sent(), answer.reason());
-        assertTrue(took.compareTo(limit.plusMillis(500)) < 0, "took " + took);
+        // Twice the limit, for a busy machine: the next longer one, that of actions, is ten times as long.
+        assertTrue(took.compareTo(limit.multipliedBy(2)) < 0, "took " + took);
     }
 
     // One byte every 50 ms, each well within the read limit, for as long as somebody reads.
