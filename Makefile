@@ -147,19 +147,22 @@ check: jdk ## Formatting, compiler warnings, architecture rules, licences of wha
 	@tools/check-licences target/siaga.cdx.json
 	@$(MAKE) --no-print-directory crds-fresh bundle-fresh workflows scripts
 
-# The tests of these packages only compute. They run beside Maven, in a JVM of their own; `mvn test` still runs them itself.
+# Two sets of unit tests run beside Maven, each in a JVM of its own; `mvn test` still runs all itself.
+# These only compute.
 PURE = dev.siaga.rules dev.siaga.simulation
-NOT_PURE = '-Dsurefire.excludes=$(shell printf '%s/**,' $(subst .,/,$(PURE)))**/*$$*'
+# These have all that need Quarkus. They wait much, for peers that don't answer.
+CLIENTS = dev.siaga.adapter dev.siaga.page dev.siaga.quorum
+OTHER_UNITS = '-Dsurefire.excludes=$(shell printf '%s/**,' $(subst .,/,$(PURE) $(CLIENTS)))**/*$$*'
 
 .PHONY: test-unit
-test-unit: jdk target/test.classpath ## The tests that need no processes (two to four minutes)
-	@tools/test-run --beside-tests=pure-tests $(MVN) test $(NOT_PURE)
+test-unit: jdk target/test.classpath ## The tests that need no processes (two minutes after the compiler)
+	@tools/test-run --beside-tests=client-tests --beside-tests=pure-tests $(MVN) test $(OTHER_UNITS)
 
 # $(1): options of Maven; $(2): variables of what judges the rights; $(3): more tools that these tests need. All are installed first, since the tests' sandbox has no network.
 define run-tests
 @tools/install packaging conftest cert-manager percona zalando$(3) >/dev/null
 @rm -rf target/audit
-@tools/test-run --beside-compiler=beside-compiling --beside-tests=pure-tests-and-histories $(MVN) verify $(NOT_PURE) -DskipITs=false$(1)
+@tools/test-run --beside-compiler=beside-compiling --beside-tests=client-tests --beside-tests=pure-tests-and-histories $(MVN) verify $(OTHER_UNITS) -DskipITs=false$(1)
 +@$(MAKE) --no-print-directory crds-fresh rights$(2)
 endef
 
@@ -187,11 +190,17 @@ beside-compiling:
 	@tools/image-base native target/image/native-base
 	@$(MVN) -q spotless:check
 
-# tools/test-run runs them beside the other unit tests, which need one processor. The lock is for tools/sandbox/bin/java.
-.PHONY: pure-tests pure-tests-and-histories
+# tools/test-run runs them beside the other unit tests. The lock is for tools/sandbox/bin/java.
+BESIDE_UNITS = SIAGA_TIMES=target/times exec flock --shared --no-fork target/units.lock
+.PHONY: pure-tests pure-tests-and-histories client-tests
 pure-tests-and-histories: HISTORIES = 3900 100 3 2
 pure-tests pure-tests-and-histories:
-	@SIAGA_TIMES=target/times exec flock --no-fork target/histories.lock $(JAVA_OF_HISTORIES) -ea dev.siaga.simulation.PureTestsMain "$(PURE)" $(HISTORIES)
+	@$(BESIDE_UNITS) $(JAVA_OF_HISTORIES) -ea dev.siaga.simulation.PureTestsMain "$(PURE)" $(HISTORIES)
+
+# With the options that pom.xml gives unit tests. Maven may write target/crds meanwhile.
+client-tests:
+	@$(BESIDE_UNITS) $(JAVA_OF_TESTS) -ea -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xms600m -Xmn300m --add-opens java.base/java.lang=ALL-UNNAMED \
+	  -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dsiaga.crds=target/crds-of-clients dev.siaga.lab.UnitTestsMain $(CLIENTS)
 
 # What the tests asked of the API servers, against what config/rbac grants.
 .PHONY: rights
