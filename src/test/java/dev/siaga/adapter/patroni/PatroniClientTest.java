@@ -13,6 +13,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer.Conflict;
 import dev.siaga.adapter.patroni.PatroniAnswer.Refused;
 import dev.siaga.adapter.patroni.PatroniAnswer.Unparseable;
 import dev.siaga.adapter.patroni.PatroniAnswer.Unreachable;
+import dev.siaga.lab.Strain;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
@@ -22,6 +23,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -224,14 +226,17 @@ class PatroniClientTest {
     }
 
     private void assertUnreachableInTime(RawPeer peer) {
-        long start = System.nanoTime();
+        Strain strain = Strain.ofMachine();
+        Instant start = Instant.now();
 
         var answer = assertInstanceOf(Unreachable.class, client.status(at(peer)));
 
-        Duration took = Duration.ofNanos(System.nanoTime() - start);
+        Instant end = Instant.now();
+        Duration took = Duration.between(start, end);
         Duration limit = settings.connectTimeout().plus(settings.readTimeout());
         assertTrue(answer.sent(), answer.reason());
-        // Twice the limit, for a busy machine: the next longer one, that of actions, is ten times as long.
+        assertTrue(strain.without(start, end).compareTo(limit.plusMillis(500)) < 0, "took " + took);
+        // A full machine excuses all time. The next longer limit, that of actions, is ten times as long.
         assertTrue(took.compareTo(limit.multipliedBy(2)) < 0, "took " + took);
     }
 
