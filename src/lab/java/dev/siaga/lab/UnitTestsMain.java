@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -26,16 +27,16 @@ public final class UnitTestsMain {
     /** All in one launch, since each launch builds Quarkus anew. A package without tests fails. */
     public static boolean pass(List<String> packages) {
         long began = System.nanoTime();
-        var begun = new Begun();
+        var passed = new Passed();
         var launch = TestLaunch.of(
                 LauncherDiscoveryRequestBuilder.request()
                         .selectors(packages.stream()
                                 .map(DiscoverySelectors::selectPackage)
                                 .toList())
                         .filters(ClassNameFilter.includeClassNamePatterns(UNIT_TESTS)),
-                begun);
-        var empty = packages.stream().filter(name -> !begun.anyIn(name)).toList();
-        empty.forEach(name -> System.out.println("the package " + name + " has no unit test: check its name"));
+                passed);
+        var empty = packages.stream().filter(name -> !passed.anyIn(name)).toList();
+        empty.forEach(name -> System.out.println("no unit test of the package " + name + " passed: check its name"));
         System.out.printf(
                 "RESULT name=unit-tests packages=%s passed=%d failed=%d seconds=%d%n",
                 String.join(",", packages),
@@ -45,12 +46,14 @@ public final class UnitTestsMain {
         return launch.green() && empty.isEmpty();
     }
 
-    private static final class Begun implements TestExecutionListener {
+    private static final class Passed implements TestExecutionListener {
         private final Set<String> classes = ConcurrentHashMap.newKeySet();
 
         @Override
-        public void executionStarted(TestIdentifier test) {
-            if (test.getSource().orElse(null) instanceof ClassSource source) {
+        public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            if (test.isTest()
+                    && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL
+                    && test.getSource().orElse(null) instanceof MethodSource source) {
                 classes.add(source.getClassName());
             }
         }
