@@ -74,6 +74,13 @@ public abstract class Databases implements AutoCloseable {
         return everyMember().filter(member -> member.status().isPrimary()).toList();
     }
 
+    /** Whether a member in a city with power is no primary and doesn't stream. The first such member ends the look. */
+    final boolean hasIdleMember() {
+        return everyMember()
+                .map(DatabaseMember::status)
+                .anyMatch(status -> !status.isPrimary() && !status.isStreaming());
+    }
+
     /** The one primary of the estate; empty while there is none, or more than one. */
     public final Optional<DatabaseMember> primary() {
         var primaries = primaries();

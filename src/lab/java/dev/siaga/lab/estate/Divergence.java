@@ -69,8 +69,7 @@ final class Divergence {
                 .getAsLong();
     }
 
-    private static OptionalLong history(long timeline, DatabaseMember newPrimary)
-            throws IOException, InterruptedException {
+    private static OptionalLong history(long timeline, DatabaseMember newPrimary) throws IOException {
         for (JsonNode entry : new ObjectMapper().readTree(RestQuestion.get(newPrimary.ip(), "/history"))) {
             if (entry.get(0).asLong() == timeline) {
                 return OptionalLong.of(entry.get(1).asLong());

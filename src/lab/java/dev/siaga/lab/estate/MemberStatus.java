@@ -21,9 +21,6 @@ public record MemberStatus(String role, String state, String upstream, long time
             return parse(JSON.readTree(RestQuestion.get(ip, "/health")));
         } catch (IOException silent) {
             return SILENT;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return SILENT;
         }
     }
 

@@ -193,6 +193,10 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
 
     /** The primary city when it is whole, every other city with power streams from it and all agree on it. */
     public Optional<City> settled() {
+        // The whole look takes some twenty requests. Four times a second, they would slow the city that heals.
+        if (estate.hasIdleMember()) {
+            return Optional.empty();
+        }
         return estate.primary()
                 .filter(primary -> policies.isSettled(primary.city())
                         && estate.isStreaming(primary.city())

@@ -1,5 +1,6 @@
 package dev.siaga.lab.kubelet;
 
+import dev.siaga.lab.HttpQuestion;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HTTPGetAction;
@@ -82,7 +83,7 @@ sealed interface ProbeCheck {
         @Override
         public Optional<String> failure(Duration limit) {
             try {
-                int status = question.ask(limit);
+                int status = question.status(limit);
                 return status >= 200 && status < 400
                         ? Optional.empty()
                         : Optional.of("HTTP probe failed with statuscode: " + status);

@@ -1,4 +1,4 @@
-package dev.siaga.lab.kubelet;
+package dev.siaga.lab;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,32 +12,51 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * One GET on a connection of its own, of which only the status counts. Certificates aren't checked, as in Kubernetes. Written on a
- * socket, since the JDK's client keeps connections and guards the Host header.
+ * One GET on a connection of its own. Certificates aren't checked, as in Kubernetes' probes. Written on a socket: the
+ * JDK's client keeps connections, guards the Host header, and wakes several threads for each answer.
  */
-record HttpQuestion(boolean tls, String host, int port, String path, Map<String, String> headers) {
+public record HttpQuestion(boolean tls, String host, int port, String path, Map<String, String> headers) {
     private static final SSLContext TRUSTING = trusting();
 
-    int ask(Duration limit) throws IOException {
+    private interface Reading<T> {
+        T of(int status, BufferedReader rest) throws IOException;
+    }
+
+    public int status(Duration limit) throws IOException {
+        return ask(limit, (status, _) -> status);
+    }
+
+    /** Whatever the status is. Only for a server that sends no chunks, such as Patroni. */
+    public String body(Duration limit) throws IOException {
+        return ask(
+                limit,
+                (_, rest) -> rest.readAllLines().stream()
+                        .dropWhile(header -> !header.isEmpty())
+                        .skip(1)
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private <T> T ask(Duration limit, Reading<T> reading) throws IOException {
         try (var plain = new Socket()) {
             plain.connect(new InetSocketAddress(host, port), (int) limit.toMillis());
             plain.setSoTimeout((int) limit.toMillis());
             if (!tls) {
-                return ask(plain);
+                return ask(plain, reading);
             }
             try (var secured = TRUSTING.getSocketFactory().createSocket(plain, host, port, true)) {
-                return ask(secured);
+                return ask(secured, reading);
             }
         }
     }
 
-    private int ask(Socket socket) throws IOException {
+    private <T> T ask(Socket socket, Reading<T> reading) throws IOException {
         socket.getOutputStream().write(request().getBytes(StandardCharsets.UTF_8));
         socket.getOutputStream().flush();
         var reader = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
@@ -45,7 +64,7 @@ record HttpQuestion(boolean tls, String host, int port, String path, Map<String,
         if (status.length < 2 || !status[1].matches("\\d{3}")) {
             throw new IOException("no HTTP answer");
         }
-        return Integer.parseInt(status[1]);
+        return reading.of(Integer.parseInt(status[1]), reader);
     }
 
     private String request() {
