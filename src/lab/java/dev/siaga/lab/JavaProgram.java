@@ -2,6 +2,7 @@ package dev.siaga.lab;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,14 +13,24 @@ public final class JavaProgram {
 
     /** The words that run a class, with a heap such as {@code 32m}. */
     public static List<String> words(String mainClass, String heap) {
+        var words = new ArrayList<>(withoutQuarkus(mainClass, heap));
+        words.add(1, "-Djava.util.logging.manager=org.jboss.logmanager.LogManager");
+        return List.copyOf(words);
+    }
+
+    /** The same for a class that doesn't need Quarkus' way of logging. */
+    public static List<String> withoutQuarkus(String mainClass, String heap) {
         return List.of(
                 java(),
                 "-Xmx" + heap,
                 "-XX:+UseSerialGC",
+                // Hundreds of these start in one run of the tests, and none is the product.
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
+                "-XX:+UseTransparentHugePages",
                 "-XX:TieredStopAtLevel=1",
                 // Its file is named by the pid, and pids repeat from city to city.
                 "-XX:-UsePerfData",
-                "-Djava.util.logging.manager=org.jboss.logmanager.LogManager",
                 "-cp",
                 classPath(),
                 mainClass);

@@ -29,18 +29,6 @@ public final class AttemptLog implements AutoCloseable {
         return new AttemptLog(FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
     }
 
-    /** The attempts in a log so far, in the order written; none when there is no such file. */
-    public static List<Attempt> read(Path path) {
-        if (!Files.exists(path)) {
-            return List.of();
-        }
-        try (Stream<String> lines = Files.lines(path)) {
-            return attempts(lines);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** The attempts that were added to a log since it had one size and until it had another. */
     public static List<Attempt> read(Path path, long from, long to) {
         return attempts(text(path, from, to).lines());
@@ -63,7 +51,7 @@ public final class AttemptLog implements AutoCloseable {
         }
     }
 
-    private static String text(Path path, long from, long to) {
+    static String text(Path path, long from, long to) {
         if (!Files.exists(path)) {
             return "";
         }
@@ -75,7 +63,7 @@ public final class AttemptLog implements AutoCloseable {
         }
     }
 
-    private static List<Attempt> attempts(Stream<String> lines) {
+    static List<Attempt> attempts(Stream<String> lines) {
         return lines.filter(AttemptLog::whole).map(AttemptLog::parse).toList();
     }
 

@@ -1,10 +1,12 @@
 package dev.siaga.lab.estate;
 
 import dev.siaga.lab.City;
+import dev.siaga.lab.JavaProgram;
 import dev.siaga.lab.client.Attempt;
 import dev.siaga.lab.client.AttemptLog;
 import dev.siaga.lab.client.Availability;
 import dev.siaga.lab.client.CustomerMain;
+import dev.siaga.lab.client.GrowingLog;
 import dev.siaga.lab.client.Journal;
 import dev.siaga.lab.client.Kind;
 import dev.siaga.lab.client.Outcome;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The processes that watch the estate from inside each city: a write probe everywhere; a writer, a reader and customers where asked. They survive their
@@ -40,6 +43,7 @@ public final class Judges implements AutoCloseable {
     private final Databases databases;
     private final Path run;
     private final List<Process> processes = new ArrayList<>();
+    private final Map<Path, GrowingLog> logs = new ConcurrentHashMap<>();
     private volatile boolean answersCount;
 
     private Judges(Databases databases, Path run) {
@@ -116,7 +120,7 @@ public final class Judges implements AutoCloseable {
     public WriteProbe probe() {
         return new WriteProbe(
                 databases.lab().everyCity().stream()
-                        .flatMap(city -> AttemptLog.read(probeLog(city)).stream())
+                        .flatMap(city -> all(probeLog(city)).stream())
                         .toList(),
                 answersCount);
     }
@@ -163,12 +167,12 @@ public final class Judges implements AutoCloseable {
 
     /** What a city's writer has been told so far. */
     public Journal journal(City city) {
-        return new Journal(AttemptLog.read(journalFile(city, Kind.WRITES)));
+        return new Journal(all(journalFile(city, Kind.WRITES)));
     }
 
     /** How well the clients of a city were served between two instants; by which city's database, or by which city's main or backup. */
     public Availability availability(City city, Kind kind, Instant from, Instant to) {
-        return Availability.of(named(AttemptLog.read(journalFile(city, kind))), from, to);
+        return Availability.of(named(all(journalFile(city, kind))), from, to);
     }
 
     /** The same for the last two seconds but one, in which answers may still be under way. */
@@ -180,14 +184,14 @@ public final class Judges implements AutoCloseable {
 
     /** How often a city's clients were refused in these words since an instant. */
     long refusals(City city, Kind kind, Instant from, String words) {
-        return AttemptLog.read(journalFile(city, kind)).stream()
+        return all(journalFile(city, kind)).stream()
                 .filter(attempt -> !attempt.sentBefore(from) && attempt.detail().contains(words))
                 .count();
     }
 
     /** What a city's clients were answered from an instant on, oldest first, under the names of the cities. */
     public List<Attempt> answers(City city, Kind kind, Instant from) {
-        return named(AttemptLog.read(journalFile(city, kind))).stream()
+        return named(all(journalFile(city, kind))).stream()
                 .filter(attempt -> attempt.outcome() == Outcome.ACCEPTED && !attempt.sentBefore(from))
                 .toList();
     }
@@ -211,16 +215,8 @@ public final class Judges implements AutoCloseable {
 
     private Process launch(City city, String name, Class<?> main, String... arguments) throws IOException {
         // A session of its own: who measures must not wait behind whom it measures.
-        var command = new ArrayList<>(List.of(
-                "setsid",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx48m",
-                "-Xshare:auto",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                main.getName()));
+        var command = new ArrayList<>(List.of("setsid"));
+        command.addAll(JavaProgram.withoutQuarkus(main.getName(), "48m"));
         command.addAll(List.of(arguments));
         var log = databases
                 .lab()
@@ -233,6 +229,10 @@ public final class Judges implements AutoCloseable {
                 .start();
         processes.add(process);
         return process;
+    }
+
+    private List<Attempt> all(Path log) {
+        return logs.computeIfAbsent(log, GrowingLog::new).attempts();
     }
 
     private Path probeLog(City city) {

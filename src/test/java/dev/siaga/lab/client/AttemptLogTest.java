@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class AttemptLogTest {
     void what_was_added_is_read_as_it_was() throws IOException {
         var attempts = write(3);
 
-        assertEquals(attempts, AttemptLog.read(log()));
+        assertEquals(attempts, new GrowingLog(log()).attempts());
         assertEquals(attempts, AttemptLog.readLast(log(), 1_000_000));
     }
 
@@ -54,13 +55,32 @@ class AttemptLogTest {
         var attempts = write(2);
         Files.writeString(log(), "{\"city\":\"ban", StandardOpenOption.APPEND);
 
-        assertEquals(attempts, AttemptLog.read(log()));
+        assertEquals(attempts, new GrowingLog(log()).attempts());
         assertEquals(attempts, AttemptLog.readLast(log(), 1_000_000));
     }
 
     @Test
+    void a_growing_log_tells_each_attempt_once_wherever_a_look_cuts_a_line() throws IOException {
+        var attempt = new Attempt("bandung", "orders-rw", 1, 1, 2, Outcome.REFUSED, "", "«hanya baca» {}");
+        var whole = folder.resolve("whole.jsonl");
+        try (var log = AttemptLog.append(whole)) {
+            log.add(attempt);
+            log.add(attempt);
+        }
+        var growing = new GrowingLog(log());
+        int lines = 0;
+
+        for (byte next : Files.readAllBytes(whole)) {
+            Files.write(log(), new byte[] {next}, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            lines += next == '\n' ? 1 : 0;
+            assertEquals(Collections.nCopies(lines, attempt), growing.attempts());
+        }
+        assertEquals(2, lines);
+    }
+
+    @Test
     void no_file_holds_no_attempts() {
-        assertEquals(List.of(), AttemptLog.read(log()));
+        assertEquals(List.of(), new GrowingLog(log()).attempts());
         assertEquals(List.of(), AttemptLog.readLast(log(), 100));
         assertEquals(List.of(), AttemptLog.read(log(), 0, 0));
         assertEquals(0, AttemptLog.size(log()));
