@@ -35,6 +35,8 @@
     <skipITs>true</skipITs>
     <!-- The long fault scenarios; `make test-all` runs them too. -->
     <excludedGroups>slow</excludedGroups>
+    <!-- How many labs run at once: LABS of the Makefile. -->
+    <labs>1</labs>
     <argLine/>
     <!-- Quarkus loads so much at its start that a JVM of the usual size collects garbage a sixth of the time. -->
     <memory.of.tests>-XX:MetaspaceSize=256m -Xms600m -Xmn300m</memory.of.tests>
@@ -387,13 +389,30 @@
             </goals>
             <configuration>
               <forkCount>6</forkCount>
-              <excludedGroups>${excludedGroups},alone</excludedGroups>
+              <excludedGroups>${excludedGroups},lab,alone</excludedGroups>
               <systemPropertyVariables>
-                <siaga.alone>false</siaga.alone>
+                <siaga.lab>false</siaga.lab>
               </systemPropertyVariables>
             </configuration>
           </execution>
-          <!-- Several cities need the machine for themselves: their clocks are those of production. So does what measures how long a call takes. -->
+          <!-- Several cities need processors of their own: their clocks are those of production. -->
+          <execution>
+            <id>labs</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <forkCount>${labs}</forkCount>
+              <groups>lab</groups>
+              <excludedGroups>${excludedGroups}</excludedGroups>
+              <!-- A lab has fifteen programs in Go. With these they wake fewer threads, and collect garbage less often. -->
+              <environmentVariables>
+                <GOMAXPROCS>1</GOMAXPROCS>
+                <GOGC>400</GOGC>
+              </environmentVariables>
+            </configuration>
+          </execution>
+          <!-- Five cities need the whole machine. So does what measures how long a call takes. -->
           <execution>
             <id>alone</id>
             <goals>

@@ -49,9 +49,9 @@ public final class Lab implements AutoCloseable {
 
     /** The same, with the cities of a layout. */
     public static Lab start(Path runFolder, Path images, Layout layout, Progress progress) {
-        if ("false".equals(System.getProperty("siaga.alone"))) {
+        if ("false".equals(System.getProperty("siaga.lab"))) {
             throw new IllegalStateException(
-                    "tag the test \"alone\": several cities need the machine for themselves (pom.xml)");
+                    "tag the test \"lab\": several cities need processors of their own (pom.xml)");
         }
         progress.say("logs are in " + runFolder.toAbsolutePath().resolve("logs"));
         var lab = new Lab(runFolder, images, layout, progress);

@@ -2,10 +2,7 @@ package dev.siaga.together;
 
 import org.junit.platform.suite.api.SelectClasses;
 
-/**
- * Faults of one estate over three cities, with one start of all that. In this order: last come those that change the
- * quorum, or Siaga's settings or replicas, and the one that leaves the cities with other addresses.
- */
+/** Faults of one estate over three cities, with one start of all that. More are in {@link DeepFaultsIT}. */
 @InThisOrder
 @SelectClasses(
         names = {
@@ -32,17 +29,6 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.lab.estate.DetourIT",
             "dev.siaga.lab.estate.NamesakeIT",
             "dev.siaga.lab.estate.DatabaseFaultIT",
-            "dev.siaga.lab.estate.GuardedEstatesIT",
-            "dev.siaga.lab.estate.QuorumFullIT",
-            "dev.siaga.lab.estate.FailoverTraceIT",
-            "dev.siaga.lab.estate.NoMoveIT",
-            "dev.siaga.lab.estate.NoMajorityIT",
-            "dev.siaga.lab.estate.BlackoutIT",
-            "dev.siaga.lab.estate.ReinstallIT",
-            "dev.siaga.lab.estate.DeletedNamespaceIT",
-            "dev.siaga.lab.estate.MajorUpgradeIT",
-            "dev.siaga.lab.estate.LostPermitsIT",
-            "dev.siaga.lab.estate.QuorumFaultIT",
-            "dev.siaga.lab.estate.HostNamesIT"
+            "dev.siaga.lab.estate.GuardedEstatesIT"
         })
 class FaultsIT {}

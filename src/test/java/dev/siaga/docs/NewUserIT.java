@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * <p>Needs three cities, cert-manager's definitions and the base of the image, as {@code make test-all} has them.
  */
 @Tag("slow")
-@Tag("alone")
+@Tag("lab")
 class NewUserIT {
     private static final Page README = Page.read(Path.of("README.md"));
     private static final Page INSTALL = Page.read(Path.of("docs/install.md"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("alone")
+@Tag("lab")
 @Tag("slow")
 class LabIT {
     private static final Path RUN = Tools.repository().resolve("target/lab-it");

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 @ExtendWith({FaultScenario.ToldAtOnce.class, LentEstate.Lender.class})
-@Tag("alone")
+@Tag("lab")
 abstract class FaultScenario {
     /** Generous: how fast a failover is, is judged elsewhere. */
     static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * the last 5 s failed. Orders fail in one city only, and another, which holds primacy, loses power.
  */
 @Tag("slow")
-@Tag("alone")
+@Tag("lab")
 @ExtendWith(LentEstate.Lender.class)
 class GlobalBudgetIT {
     private static final String NAME = "api-everywhere";

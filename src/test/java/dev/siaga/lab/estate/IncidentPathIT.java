@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Incidents in three real cities that serve customers: one that burns in one of them, then one whose power fails. */
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("alone")
+@Tag("lab")
 @Tag("slow")
 @ExtendWith(LentEstate.Lender.class)
 class IncidentPathIT {

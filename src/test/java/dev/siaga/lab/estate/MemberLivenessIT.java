@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the members' liveness probe does, with nothing of Siaga running: one city, its kubelet, Patroni and PostgreSQL. */
-@Tag("alone")
+@Tag("lab")
 @Tag("slow")
 class MemberLivenessIT {
     /** loop_wait, two rounds of retry_timeout, and the stop margin. */

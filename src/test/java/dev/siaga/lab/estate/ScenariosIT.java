@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The design's scenarios, as {@code make demo-scenarios} plays them. */
 @Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("alone")
+@Tag("lab")
 @ExtendWith(LentEstate.Lender.class)
 class ScenariosIT {
     private static Theatre theatre;

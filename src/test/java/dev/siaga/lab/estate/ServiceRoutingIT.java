@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("alone")
+@Tag("lab")
 @ExtendWith(LentEstate.Lender.class)
 class ServiceRoutingIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** What Siaga notices before anything stops, in three real cities with clients: data that grows old, and reports that are not to be had. */
 @Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("alone")
+@Tag("lab")
 @ExtendWith(LentEstate.Lender.class)
 class WatchedEstateIT {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
