@@ -15,6 +15,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RefusalsTest {
@@ -37,6 +38,22 @@ class RefusalsTest {
         assertTrue(slice);
         assertEquals(List.of("slice"), done);
         assertEquals(List.of("Service orders-rw: " + HOUSE_RULE), told());
+    }
+
+    @Test
+    void aStepAnswersWhatItFoundAndFindingNothingIsNoRefusal() {
+        String what = "PodDisruptionBudget orders";
+
+        assertEquals(Optional.empty(), refusals.answerOf(ORDERS, what, () -> {
+            answer(403, "exceeded quota");
+            return Optional.of("budget");
+        }));
+        assertEquals(List.of(what + ": exceeded quota"), told());
+
+        assertEquals(Optional.empty(), refusals.answerOf(ORDERS, what, Optional::empty));
+        assertEquals(List.of(), told());
+
+        assertEquals(Optional.of("budget"), refusals.answerOf(ORDERS, what, () -> Optional.of("budget")));
     }
 
     @Test
