@@ -199,10 +199,10 @@ pure-tests-and-histories: HISTORIES = 3900 100 3 2
 pure-tests pure-tests-and-histories:
 	@$(BESIDE_UNITS) $(JAVA_OF_HISTORIES) -ea dev.siaga.simulation.PureTestsMain "$(PURE)" $(HISTORIES)
 
-# With the options that pom.xml gives unit tests. Maven may write target/crds meanwhile.
+# Maven may write target/crds meanwhile.
 client-tests:
-	@$(BESIDE_UNITS) $(JAVA_OF_TESTS) -ea -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xms600m -Xmn300m --add-opens java.base/java.lang=ALL-UNNAMED \
-	  -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dsiaga.crds=target/crds-of-clients dev.siaga.lab.UnitTestsMain $(CLIENTS)
+	@$(BESIDE_UNITS) $(JAVA_OF_TESTS) -ea @tools/tests.jvm --add-opens java.base/java.lang=ALL-UNNAMED \
+	  -Dsiaga.crds=target/crds-of-clients dev.siaga.lab.UnitTestsMain $(CLIENTS)
 
 # What the tests asked of the API servers, against what config/rbac grants.
 .PHONY: rights

@@ -38,10 +38,6 @@
     <!-- How many labs run at once: LABS of the Makefile. -->
     <labs>1</labs>
     <argLine/>
-    <!-- Quarkus loads so much at its start that a JVM of the usual size collects garbage a sixth of the time. -->
-    <memory.of.tests>-XX:MetaspaceSize=256m -Xms600m -Xmn300m</memory.of.tests>
-    <!-- Every client with a certificate makes a key store in memory: see Main. -->
-    <keys.of.tests>-Dkeystore.pkcs12.keyPbeIterationCount=1</keys.of.tests>
     <!-- The time in every archive that is made, so that a build can be repeated to the byte. A release moves it. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
   </properties>
@@ -322,7 +318,7 @@
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
           </includes>
-          <argLine>@{argLine} ${memory.of.tests} ${keys.of.tests} -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-opens java.base/java.lang=ALL-UNNAMED --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
+          <argLine>@{argLine} @tools/tests.jvm --add-opens java.base/java.lang=ALL-UNNAMED --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
           <environmentVariables>
             <SIAGA_TIMES>${project.build.directory}/times</SIAGA_TIMES>
           </environmentVariables>
@@ -371,7 +367,7 @@
           <shutdown>kill</shutdown>
           <!-- A JVM, and so a sandbox, for each class: none meets what another left. Those that start the whole operator share it: src/suites. -->
           <reuseForks>false</reuseForks>
-          <argLine>@{argLine} ${memory.of.tests} ${keys.of.tests} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>@{argLine} @tools/tests.jvm --enable-native-access=ALL-UNNAMED</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
