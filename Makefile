@@ -170,7 +170,7 @@ endef
 test: jdk target/test.classpath ## Check, unit tests, thousands of simulated histories, and the failover on three real cities (`make test-all` adds the long fault scenarios)
 	$(call run-tests)
 
-LABS ?= 2
+LABS ?= 1
 .PHONY: test-all
 test-all: jdk target/test.classpath ## All of `make test`, and the long fault scenarios: switchovers, partitions, step-downs, quorum faults (LABS= at once; docs/testing.md)
 	@case "$(LABS)" in [1-9]) ;; *) echo "LABS is how many labs run at once: give a number from 1 to 9" >&2; exit 1 ;; esac

@@ -401,11 +401,6 @@
               <forkCount>${labs}</forkCount>
               <groups>lab</groups>
               <excludedGroups>${excludedGroups}</excludedGroups>
-              <!-- A lab has fifteen programs in Go. With these they wake fewer threads, and collect garbage less often. -->
-              <environmentVariables>
-                <GOMAXPROCS>1</GOMAXPROCS>
-                <GOGC>400</GOGC>
-              </environmentVariables>
             </configuration>
           </execution>
           <!-- Five cities need the whole machine. So does what measures how long a call takes. -->
