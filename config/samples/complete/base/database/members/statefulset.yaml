@@ -16,7 +16,12 @@ spec:
     spec:
       serviceAccountName: orders-db
       terminationGracePeriodSeconds: 60
-      securityContext: {fsGroup: 999, runAsUser: 999, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch # by default each mount opens the data folder to the group, and PostgreSQL refuses it
+        runAsUser: 999
+        runAsNonRoot: true
+        seccompProfile: {type: RuntimeDefault}
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution: # two members never share a Node; Siaga verifies it
@@ -26,8 +31,15 @@ spec:
       containers:
         - name: patroni
           image: ghcr.io/your-organisation/patroni:4.1-pg17 # Patroni 4.1 or newer, and pg_rewind
-          # The end of a killed database's log is read before Patroni hides it; whatever fails there, Patroni starts as ever.
-          command: [sh, -c, 'exec patroni "$(python3 /etc/patroni/log-end.py --data /var/lib/postgresql/data/pgdata /etc/patroni || echo /etc/patroni)"']
+          command:
+            - sh
+            - -c
+            - |
+              data=/var/lib/postgresql/data/pgdata
+              # Some storage drivers apply fsGroup whatever the policy says.
+              [ ! -d "$data" ] || chmod 0700 "$data"
+              # The end of a killed database's log is read before Patroni hides it. If that fails, Patroni starts all the same.
+              exec patroni "$(python3 /etc/patroni/log-end.py --data "$data" /etc/patroni || echo /etc/patroni)"
           ports:
             - {name: postgresql, containerPort: 5432}
             - {name: patroni, containerPort: 8008}

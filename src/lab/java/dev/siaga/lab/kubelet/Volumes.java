@@ -128,12 +128,18 @@ final class Volumes {
                 .map(volume -> volume.getSpec())
                 .map(PersistentVolumeSpec::getLocal)
                 .orElseThrow(() -> new BadContainer("ContainerCreating", "claim " + name + " has no local volume yet"));
-        return writable(Path.of(local.getPath()));
+        var place = writable(Path.of(local.getPath()));
+        owner.share(
+                place,
+                Optional.ofNullable(pod.getSpec().getSecurityContext())
+                        .filter(context -> "OnRootMismatch".equals(context.getFsGroupChangePolicy()))
+                        .isPresent());
+        return place;
     }
 
     /** Group and set-group-id bits as Kubernetes gives them for an fsGroup; open to all users without one. */
     private Path writable(Path place) throws IOException {
-        // Once only: a program may have closed its folder to others since, as PostgreSQL does.
+
         if (!Files.exists(place)) {
             Files.createDirectories(place);
             owner.own(place, owner.shared() ? 02775 : 0777);
