@@ -52,9 +52,8 @@ final class CacheRecording {
 
     private static List<String> recording(UnpackedImage image) {
         List<String> words = new ArrayList<>(image.entrypoint());
-        int use = words.indexOf("-XX:AOTCache=" + ImagePlan.CACHE);
-        words.set(use, "-XX:AOTCacheOutput=/tmp/siaga.aot");
-        words.addAll(use, asInItsPod());
+        words.add(1, "-XX:AOTCacheOutput=/tmp/siaga.aot");
+        words.addAll(1, asInItsPod());
         return words;
     }
 

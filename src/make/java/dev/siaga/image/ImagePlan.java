@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 record ImagePlan(String base, Path application, Map<String, String> labels, Instant created) {
     static final String NAME = "ghcr.io/siaga-dev/siaga";
     static final int USER = 65532;
-    /** Where the cache lies. Without one there, or with one of another JVM, the JVM says so and starts as ever. */
+    /** Where the cache lies. With one of another JVM, the JVM says so and starts as ever. */
     static final String CACHE = "/opt/siaga/siaga.aot";
 
     private static final String HOME = "/opt/siaga";
@@ -52,14 +52,13 @@ record ImagePlan(String base, Path application, Map<String, String> labels, Inst
     private static final String END_WHEN_FULL = "-XX:+ExitOnOutOfMemoryError";
 
     /** The words that start the operator. */
-    private List<String> entrypoint() {
+    private List<String> entrypoint(boolean cached) {
         if (isNative()) {
             // As the JVM does it: who raises the Deployment's memory limit for more estates gets more heap.
             return List.of(PROGRAM, "-XX:MaximumHeapSizePercent=25", END_WHEN_FULL);
         }
-        return List.of(
+        List<String> words = new ArrayList<>(List.of(
                 "java",
-                "-XX:AOTCache=" + CACHE,
                 // The optimising compiler would take twice as much as the whole operator while it starts, when permits
                 // wait to be renewed.
                 "-XX:TieredStopAtLevel=1",
@@ -68,7 +67,12 @@ record ImagePlan(String base, Path application, Map<String, String> labels, Inst
                 "--enable-native-access=ALL-UNNAMED",
                 "-Djava.util.logging.manager=org.jboss.logmanager.LogManager",
                 "-jar",
-                HOME + "/quarkus-run.jar");
+                HOME + "/quarkus-run.jar"));
+        if (cached) {
+            // For a missing file the JVM logs errors, and does without its default archive too.
+            words.add(1, "-XX:AOTCache=" + CACHE);
+        }
+        return words;
     }
 
     /** Writes the archive and returns the digest of its manifest, by which a registry will know it. */
@@ -79,7 +83,7 @@ record ImagePlan(String base, Path application, Map<String, String> labels, Inst
                 .setCreationTime(created)
                 .setUser(USER + ":" + USER)
                 .setWorkingDirectory(AbsoluteUnixPath.get(HOME))
-                .setEntrypoint(entrypoint())
+                .setEntrypoint(entrypoint(cache.isPresent()))
                 .addExposedPort(Port.tcp(8080))
                 .setLabels(labels);
         if (local() && !isNative()) {

@@ -61,6 +61,11 @@ class ImageIT {
                     assertTrue(status.contains("CapEff:\t0000000000000000"), status);
                 }
                 assertEquals(Set.of("/dev", "/proc", "/tmp"), writable(proc.resolve("mountinfo")));
+                assertEquals(
+                        List.of(),
+                        Files.readAllLines(folder.resolve("ready.log")).stream()
+                                .filter(line -> line.contains("[error]") || line.contains(" ERROR "))
+                                .toList());
                 assertEquals(0, operator.stop() & ~143, "ends by itself or by the signal");
             }
         }
