@@ -627,6 +627,17 @@ spec:
                     maximum: 65535.0
                     minimum: 1.0
                     type: "integer"
+                  postgresSecret:
+                    description: "Name of a Secret in the same namespace with the\
+                      \ keys username and password of a PostgreSQL role that may log\
+                      \ in, and optionally dbname (default: postgres). With it Siaga\
+                      \ reads the primary's effective synchronous_commit and synchronous_standby_names.\
+                      \ The role needs no privilege. Left out: Siaga verifies synchronous\
+                      \ replication only by the standbys' sync_state and by Patroni's\
+                      \ dynamic configuration."
+                    maxLength: 253
+                    minLength: 1
+                    type: "string"
                   scheme:
                     default: "http"
                     description: "http or https: how Patroni's REST interface is reached."

@@ -109,6 +109,13 @@ spec:
                 default: {}
                 description: "When the old primary counts as certainly fenced."
                 properties:
+                  alwaysWait:
+                    default: false
+                    description: "True makes a synchronous failover wait for the fence\
+                      \ too, as an asynchronous one does. Writes then stop for longer,\
+                      \ but two cities never accept writes at once, even if commits\
+                      \ have stopped waiting unnoticed. Set it alike in all cities."
+                    type: "boolean"
                   stopMargin:
                     default: "2s"
                     description: "What an immediate stop of PostgreSQL may take."
@@ -521,9 +528,11 @@ spec:
                   \ be promoted, even when the operator is dead. PromotionCovered:\
                   \ so are promotions that are under way when this city loses primacy.\
                   \ WritesOpen: nothing in Patroni's configuration closes writes here.\
-                  \ Synchronous, while spec.replication asks for that: no failover\
-                  \ loses an acknowledged write. NamesPublished, while spec.publicNames\
-                  \ asks for any: what this city is to publish stands in its DNSEndpoints.\
+                  \ Synchronous, while spec.replication asks for that: PostgreSQL\
+                  \ is seen to make commits wait, so no failover loses an acknowledged\
+                  \ write. DnsHealthy, if the quorum or a city has a host name: DNS\
+                  \ answers for it. NamesPublished, while spec.publicNames asks for\
+                  \ any: what this city is to publish stands in its DNSEndpoints.\
                   \ Applied, from the first refusal on: the API server takes all that\
                   \ Siaga does for the policy."
                 items:

@@ -121,6 +121,14 @@ spec:
             summary: Commits of {{ $labels.namespace }}/{{ $labels.policy }} wait for other cities
             description: Too few of them receive the log of {{ $labels.city }}. Nothing is lost, and nothing is acknowledged. The condition Synchronous says what to do.
             runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagacommitsstalled
+        - alert: SiagaCommitsUnsafe
+          expr: siaga_commits_safe == 0
+          for: 1m
+          labels: {severity: critical}
+          annotations:
+            summary: A failover of {{ $labels.namespace }}/{{ $labels.policy }} may lose acknowledged writes
+            description: The policy asks for synchronous replication, but Siaga can't verify it in {{ $labels.city }}. The condition Synchronous says why.
+            runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagacommitsunsafe
         - alert: SiagaEvidenceStale
           expr: siaga_evidence_age_seconds > 30
           for: 30s

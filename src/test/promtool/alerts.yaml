@@ -266,6 +266,22 @@ tests:
       - expr: 'count by (severity) (ALERTS{alertname="SiagaCommitsStalled", alertstate="firing"})'
         eval_time: 4m
         exp_samples: []
+  - name: SiagaCommitsUnsafe fires
+    interval: 1m
+    input_series:
+      - {series: 'siaga_commits_safe{namespace="orders", policy="orders", city="jakarta"}', values: '1 0x10'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaCommitsUnsafe", alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+  - name: SiagaCommitsUnsafe stays silent
+    interval: 1m
+    input_series:
+      - {series: 'siaga_commits_safe{namespace="orders", policy="orders", city="jakarta"}', values: '1 1 0 1x10'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaCommitsUnsafe", alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: []
   - name: SiagaEvidenceStale fires
     interval: 1m
     input_series:

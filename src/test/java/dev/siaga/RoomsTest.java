@@ -41,7 +41,7 @@ class RoomsTest {
             entry("citycluster", "rules api operator estate placement traffic"),
             entry("page", "rules api operator estate"),
             entry("cli", "rules api adapter operator estate city fence placement"),
-            entry("app", "rules operator estate primacy cli")));
+            entry("app", "rules adapter operator estate primacy cli")));
 
     @Test
     void each_room_uses_only_those_that_the_table_names() {

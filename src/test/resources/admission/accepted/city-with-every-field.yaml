@@ -2,7 +2,7 @@ apiVersion: siaga.dev/v1alpha1
 kind: CityCluster
 metadata: {name: jakarta}
 spec:
-  patroni: {scope: orders-db, scopeLabel: cluster-name, port: 8008, scheme: https, credentialsSecret: orders-db-rest, caSecret: orders-db-ca, dataClaims: [data, wal]}
+  patroni: {scope: orders-db, scopeLabel: cluster-name, port: 8008, scheme: https, credentialsSecret: orders-db-rest, caSecret: orders-db-ca, postgresSecret: orders-db-siaga, dataClaims: [data, wal]}
   streaming: {host: db.jakarta.example, port: 5433, readHost: 10.10.254.11, slot: siaga_jakarta, linkMegabitsPerSecond: 50}
   nearest: [bandung, surabaya]
   gateway: {address: "fd00:10::20"}

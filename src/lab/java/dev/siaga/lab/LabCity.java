@@ -1,6 +1,7 @@
 package dev.siaga.lab;
 
 import dev.siaga.lab.kubelet.GivenAddresses;
+import dev.siaga.lab.kubelet.Names;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -59,6 +60,12 @@ public final class LabCity implements AutoCloseable {
 
     private Path ballast() {
         return volumes().file("ballast");
+    }
+
+    /** From now on no lookup of a name in this city's Pods is answered, or all are again. */
+    public void dnsDown(boolean down) {
+        var flag = folder.folder("kubelet").file(Names.OUTAGE).toString();
+        Command.run(down ? List.of("touch", flag) : List.of("rm", "-f", flag));
     }
 
     public GivenAddresses addresses() {

@@ -22,7 +22,7 @@ public final class Network {
      * A next hop whose hardware address nobody has. A packet sent there is lost in silence, as on a cut line; a blackhole
      * route would tell the router's own processes at once.
      */
-    private static final String NOWHERE_IP = "10.99.0.253";
+    public static final String NOWHERE_IP = "10.99.0.253";
 
     private static final String NOWHERE_MAC = "02:00:00:99:00:fd";
     private static final String OBSERVER_MAC = "02:00:00:99:00:fe";

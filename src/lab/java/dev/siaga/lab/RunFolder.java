@@ -10,8 +10,11 @@ import java.nio.file.Path;
 public final class RunFolder {
     private RunFolder() {}
 
+    /** The address of a UNIX socket has about a hundred characters at most, so the shorter way to it counts. */
     static Path socket(Path runFolder) {
-        return runFolder.toAbsolutePath().resolve("control.sock");
+        var absolute = runFolder.toAbsolutePath().resolve("control.sock");
+        var relative = Path.of("").toAbsolutePath().relativize(absolute);
+        return relative.toString().length() < absolute.toString().length() ? relative : absolute;
     }
 
     /** Removes what an earlier lab left, and nothing else; refuses when that lab still runs. */

@@ -16,6 +16,7 @@ final class Verbs {
             cut A B [--one-way], heal [A B]        the link between two cities; heal alone heals every link
             cut-off CITY                           both links of a city
             api-stop CITY, api-start CITY          the kube-apiserver only
+            dns-stop CITY, dns-start CITY          no lookup of a name in its Pods is answered
             part-kill CITY PART, part-restore CITY PART   PART: main, backup, database, reporting; all of its Pods
             operator-kill CITY, operator-restore CITY, operator-crash CITY, operator-restart CITY
             quorum-stop CITY, quorum-cont CITY, quorum-wipe
@@ -103,6 +104,7 @@ final class Verbs {
             case "power-cut" -> lab.powerCut(word(words, 0));
             case "restore" -> lab.restore(word(words, 0));
             case "cut-off" -> lab.cutOff(word(words, 0));
+            case "dns-stop", "dns-start" -> lab.city(word(words, 0)).dnsDown(verb.equals("dns-stop"));
             case "api-stop" -> lab.stopApiServer(word(words, 0));
             case "api-start" -> lab.startApiServer(word(words, 0));
             case "operator-kill" -> lab.operator(word(words, 0)).kill();

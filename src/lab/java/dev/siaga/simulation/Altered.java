@@ -1,8 +1,12 @@
 package dev.siaga.simulation;
 
+import dev.siaga.rules.failover.Beacon;
+import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.Seal;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Stall;
 import dev.siaga.rules.failover.Starts;
@@ -10,6 +14,7 @@ import dev.siaga.rules.failover.Streams;
 import dev.siaga.rules.words.City;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A snapshot in which some parts are replaced, and all others stay. */
 public final class Altered {
@@ -63,7 +68,8 @@ public final class Altered {
                 upstreams,
                 estate.onServicesDown(),
                 estate.nearest(),
-                commits));
+                commits,
+                estate.alwaysWaitForFence()));
     }
 
     public Altered with(Quorum other) {
@@ -91,7 +97,8 @@ public final class Altered {
                 streams.holderLost(),
                 streams.deaf(),
                 streams.detours(),
-                stalls));
+                stalls,
+                streams.notWaiting()));
     }
 
     public Altered with(Starts other) {
@@ -114,5 +121,27 @@ public final class Altered {
                 first.slot(),
                 streams,
                 starts);
+    }
+
+    /** The old primary's city takes itself for whole, and sees no position by which it could doubt that. */
+    static Snapshot trustingOldPrimary(Snapshot s, Quorum.Reachable q, EpochRecord last) {
+        Beacon own = q.beacons().get(s.self());
+        if (own == null || !last.city().equals(s.self()) || q.holder().isPresent()) {
+            return s;
+        }
+        Beacon whole = own.receiving(
+                own.leader(), own.seal().map(seal -> new Seal(seal.epoch(), seal.suspicion(), seal.has(), true)));
+        EpochRecord blind =
+                last.renewed(last.timeline(), Lsn.ZERO, Lsn.ZERO, last.fenceGrace(), last.lease(), last.lineage());
+        return new Altered(s)
+                .with(new Quorum.Reachable(
+                        q.holder(),
+                        Optional.of(blind),
+                        Map.of(s.self(), whole),
+                        q.holderGoneFor(),
+                        q.lastRenewalSeen(),
+                        q.view(),
+                        q.reportable()))
+                .snapshot();
     }
 }

@@ -14,12 +14,14 @@ final class Breakage {
     private final World world;
     private final Human human;
     private final Leads leads;
+    private final Restarts restarts;
 
     Breakage(SimEstate estate) {
         this.estate = estate;
         this.world = estate.world;
         this.human = new Human(estate);
         this.leads = new Leads(estate);
+        this.restarts = new Restarts(estate);
     }
 
     private SimCity anyCity() {
@@ -194,6 +196,8 @@ final class Breakage {
             case LOG_SPOILT -> spoilt(member);
             case BALANCER_LATE -> Optional.of(city.balancer.leadsTo(member));
             case REPLAY_HELD -> Optional.of(leads.heldBack(city));
+            case SLOW_REPLAY -> restarts.slowReplay(city);
+            case OLDER_VOLUME -> restarts.olderVolume(city);
             case SWITCHOVER,
                     STALE_MANIFEST,
                     POLICY_RESTRAINED,
@@ -201,7 +205,8 @@ final class Breakage {
                     SESSION_DELETED,
                     CONFIG_EDIT,
                     UNSOUND_EDIT,
-                    UNDUE_PROMOTION -> human.does(fault, city);
+                    UNDUE_PROMOTION,
+                    SYNC_SWITCHED_OFF -> human.does(fault, city);
         };
     }
 

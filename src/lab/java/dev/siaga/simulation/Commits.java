@@ -23,6 +23,15 @@ final class Commits {
     private List<String> names = List.of();
     private int needed;
 
+    /** {@code ALTER SYSTEM} has emptied the names: PostgreSQL shows every standby as asynchronous. */
+    boolean switchedOff;
+
+    /**
+     * Whether commits really don't wait for that. Until the quorum's record says so, a failover may lose them, as the manual
+     * admits. So random faults leave that window out.
+     */
+    boolean released;
+
     Commits(Postgres database) {
         this.database = database;
     }
@@ -43,7 +52,7 @@ final class Commits {
 
     /** Whether a commit is acknowledged by nobody else's receipt. */
     boolean alone() {
-        return needed == 0;
+        return needed == 0 || switchedOff && released;
     }
 
     void written(long lsn, int client) {
@@ -56,13 +65,20 @@ final class Commits {
 
     /** Whoever was waiting is told nothing. */
     void drop() {
+        released = false;
         waiting.clear();
     }
 
     void received() {
+        Witness witness = database.member.estate.witness;
+        released |= switchedOff
+                && !witness.relied
+                && witness.holder()
+                        .filter(h -> h.city().equals(database.member.city.city))
+                        .isPresent();
         while (!waiting.isEmpty()
                 && database.accepting()
-                && has(waiting.element().lsn()) >= needed) {
+                && (alone() || has(waiting.element().lsn()) >= needed)) {
             acknowledge(waiting.remove());
         }
     }
@@ -94,7 +110,8 @@ final class Commits {
     }
 
     private boolean counts(Member receiver) {
-        return database.state == State.PRIMARY && names.contains(receiver.streamsAs);
+        boolean shown = switchedOff && !database.member.estate.mutant.is(Mutant.CONFIGURATION_BELIEVED);
+        return database.state == State.PRIMARY && names.contains(receiver.streamsAs) && !shown;
     }
 
     /** As Patroni tells who streams from its member. */

@@ -53,7 +53,10 @@ enum Fault {
     LOG_SPOILT,
     BALANCER_LATE,
     OPERATOR_HELD_UP,
-    WAL_REMOVED;
+    WAL_REMOVED,
+    SLOW_REPLAY,
+    OLDER_VOLUME,
+    SYNC_SWITCHED_OFF;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = upTo(UNDUE_PROMOTION);

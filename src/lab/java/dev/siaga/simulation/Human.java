@@ -65,8 +65,22 @@ final class Human {
             case UNSOUND_EDIT -> unsound(city);
             // Of a holder that doesn't stand by there is nothing to promote.
             case UNDUE_PROMOTION -> kube.config.standby() ? edit(kube, kube.config.following(-1)) : Optional.empty();
+            case SYNC_SWITCHED_OFF -> switchOff();
             default -> throw new IllegalArgumentException(fault + " is no human's doing");
         };
+    }
+
+    private Optional<Runnable> switchOff() {
+        return estate.witness.accepting().stream()
+                .filter(_ -> estate.scenario.commits().synchronous())
+                .findFirst()
+                .map(primary -> {
+                    primary.database.commits.switchedOff = true;
+                    return () -> {
+                        primary.database.commits.switchedOff = false;
+                        primary.database.commits.released = false;
+                    };
+                });
     }
 
     private SimCity anyCity() {

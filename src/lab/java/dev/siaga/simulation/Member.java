@@ -247,8 +247,8 @@ final class Member {
                 running ? OptionalLong.of(database.log.timeline().number) : OptionalLong.empty(),
                 running ? Optional.of(SYSTEM) : Optional.empty(),
                 recovering ? Optional.empty() : position,
-                recovering ? position : Optional.empty(),
-                recovering ? position : Optional.empty(),
+                recovering ? Optional.of(database.replay.received()) : Optional.empty(),
+                recovering ? Optional.of(database.replay.replayed()) : Optional.empty(),
                 Optional.empty(),
                 false,
                 database.streaming ? Optional.of("streaming") : Optional.empty(),
@@ -261,7 +261,8 @@ final class Member {
                 OptionalInt.empty(),
                 new PatroniIdentity("4.1.5", "orders-db", name),
                 true,
-                Optional.of(process.now().truncatedTo(ChronoUnit.SECONDS)));
+                Optional.of(process.now().truncatedTo(ChronoUnit.SECONDS)),
+                Optional.of(Integer.toString(database.postmasters)));
     }
 
     private String state() {

@@ -94,7 +94,13 @@ enum Mutant {
     /** A city that streams from a replica of the primary's city is left there. */
     NO_REPLICA_RESTARTED,
     /** A transaction compares the epoch's record as it is known by then, not as it was decided from. */
-    COMPARE_NEWER_RECORD;
+    COMPARE_NEWER_RECORD,
+    /** What a restarted standby has replayed is taken for all that it has. RestartedDatabaseTest shows it. */
+    REPLAYED_IS_RECEIVED,
+    /** An old primary is trusted by its name, whatever volume it runs on. RestartedDatabaseTest shows it. */
+    OLDER_VOLUME_TRUSTED,
+    /** Commits are taken to wait because the configuration says so. SwitchedOffTest shows it. */
+    CONFIGURATION_BELIEVED;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);
@@ -138,6 +144,7 @@ enum Mutant {
                                 e.fenceGrace(),
                                 e.lease(),
                                 new Lineage(e.lineage().branches(), List.of())));
+            case OLDER_VOLUME_TRUSTED -> Altered.trustingOldPrimary(s, q, e);
             case TRUST_OLD_BEACONS -> with(s, q, e, q.setBack() ? q.view() : Quorum.View.CURRENT);
             case SKIP_GRACE ->
                 with(s, q, e.renewed(e.timeline(), e.position(), e.floor(), Duration.ZERO, Duration.ZERO, e.lineage()));

@@ -123,7 +123,7 @@ final class PatroniPort extends PatroniClient {
                         : Optional.empty(),
                 Set.of(),
                 Evidence.Writes.OPEN,
-                new Evidence.Awaited(config.awaited(), config.awaited().isPresent(), false),
+                new Evidence.Awaited(config.awaited(), config.awaited().isPresent(), false, Optional.empty()),
                 Evidence.Scripts.NONE);
     }
 

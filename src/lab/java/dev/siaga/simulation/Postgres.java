@@ -68,6 +68,7 @@ final class Postgres {
 
     boolean rewinding;
     final Commits commits = new Commits(this);
+    final WalReplay replay = new WalReplay(this);
     private int incarnation;
     /** Counts the times that its postmaster was started. */
     int postmasters;
@@ -157,6 +158,7 @@ final class Postgres {
             crashed = false;
             resumes = false;
             sent = log;
+            replay.started();
             become(startsAsPrimary ? State.PRIMARY : State.RECOVERY);
             promotedAt = world().now() - World.S;
             noticedAt = world().now() + world().between(0, World.S);
@@ -175,7 +177,7 @@ final class Postgres {
 
     /** Patroni hears of it at once as long as it waits for that, which it does for a loop; later in its next one. */
     private void open() {
-        if (heldBack) {
+        if (heldBack || replay.underWay()) {
             later(100 * World.MS, this::open);
             return;
         }

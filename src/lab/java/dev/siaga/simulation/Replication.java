@@ -23,7 +23,7 @@ final class Replication {
     private void tick() {
         for (Member member : estate.members) {
             Postgres standby = member.database;
-            if (standby.state == State.RECOVERY && !standby.frozen) {
+            if (standby.state == State.RECOVERY && !standby.frozen && !standby.replay.underWay()) {
                 Optional<Postgres> sender = sender(member, standby.source);
                 if (sender.isEmpty()) {
                     standby.streaming &= waitsForShutdown(standby);
@@ -32,6 +32,9 @@ final class Replication {
                         estate.cities.get(city).balancer.connects(standby);
                     }
                     stream(standby, sender.get(), sender.get().sent);
+                    if (standby.streaming) {
+                        standby.replay.streams();
+                    }
                 }
             }
         }
@@ -99,6 +102,7 @@ final class Replication {
     static boolean sends(Postgres database) {
         return (database.state == State.PRIMARY || database.state == State.RECOVERY)
                 && !database.frozen
+                && !database.replay.underWay()
                 && database.sent != null;
     }
 

@@ -20,9 +20,9 @@ record Scenario(
         Estate.OnRpoBreach onRpoBreach,
         Estate.Failback failback,
         boolean operatorsOnly,
-        Estate.Commits commits) {
-
-    static Scenario of(World world, int cities, Estate.Commits commits) {
+        Estate.Commits commits,
+        boolean alwaysWaitForFence) {
+    static Scenario of(World world, int cities, Estate.Commits commits, boolean alwaysWaitForFence) {
         boolean small = world.chance(0.75);
         boolean watchdog = world.chance(0.1);
         boolean operatorsOnly = world.chance(0.06);
@@ -34,7 +34,8 @@ record Scenario(
                 world.chance(0.6) ? Estate.OnRpoBreach.HOLD : Estate.OnRpoBreach.PROMOTE,
                 !operatorsOnly && world.chance(0.3) ? Estate.Failback.AUTOMATIC : Estate.Failback.MANUAL,
                 operatorsOnly,
-                commits);
+                commits,
+                alwaysWaitForFence);
     }
 
     /** The shortest times that Patroni allows, as in the lab. */
@@ -88,7 +89,8 @@ record Scenario(
                 upstreams,
                 Estate.OnServicesDown.READ_ONLY,
                 List.of(),
-                commits);
+                commits,
+                alwaysWaitForFence);
     }
 
     /** How long after the last fault has healed an estate may take to converge. */

@@ -50,7 +50,7 @@ final class SimEstate {
         world = new World(seed, trace);
         this.mutant = mutant;
         busy = (seed & 4) != 0;
-        scenario = Scenario.of(world, cityCount, commits);
+        scenario = Scenario.of(world, cityCount, commits, (seed & 0x70) == 0x70);
         names = scenario.names();
         network = new Network(world, cityCount);
         stopMargin = scenario.timing().stopMargin().toNanos();

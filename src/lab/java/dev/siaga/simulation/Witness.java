@@ -46,6 +46,7 @@ final class Witness implements SimEtcd.Witness {
     private final Reigns reigns = new Reigns();
     final Losses losses;
     private String lastPosition = "";
+    private String lastRecord = "";
     private Timeline current;
     private long promotedUnder;
     private long holderLease;
@@ -77,6 +78,11 @@ final class Witness implements SimEtcd.Witness {
 
     Optional<Quorum.Holder> holder() {
         return holder;
+    }
+
+    /** The epoch's record as it was written last. */
+    Optional<EpochRecord> record() {
+        return Replica.epochOf(lastRecord);
     }
 
     TreeSet<String> decisions() {
@@ -176,6 +182,7 @@ final class Witness implements SimEtcd.Witness {
 
     /** The position of the primary as its city last told it, and when it told a new one; what was won with is no primary's. */
     private void told(String document, boolean wins) {
+        lastRecord = document;
         relied = document.contains("\"waits\":true");
         String position = position(document);
         if (!wins && !position.equals(lastPosition)) {
@@ -229,7 +236,9 @@ final class Witness implements SimEtcd.Witness {
             if (member.city.city.equals(winner.city())) {
                 continue;
             }
-            if (member.database.commits.alone() || !contendsSealed && !outlived.contains(member)) {
+            if (member.database.commits.alone()
+                    || estate.scenario.alwaysWaitForFence()
+                    || !contendsSealed && !outlived.contains(member)) {
                 violated("I2: %s wins epoch %d while %s accepts writes"
                         .formatted(winner.city(), winner.epoch(), member.name));
             }

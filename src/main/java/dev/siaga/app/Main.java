@@ -1,5 +1,6 @@
 package dev.siaga.app;
 
+import dev.siaga.adapter.wire.CachedResolver;
 import dev.siaga.cli.KubectlSiaga;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -27,6 +28,7 @@ public final class Main {
         unlessSet(HASHES, "1");
         if (arguments.length == 0) {
             unlessSet(CARRIERS, ENOUGH); // read when the first virtual thread is made
+            CachedResolver.install();
             Quarkus.run(arguments);
         } else {
             System.exit(KubectlSiaga.run(arguments));

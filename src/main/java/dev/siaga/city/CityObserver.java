@@ -138,9 +138,8 @@ public class CityObserver {
         if (!estate.looks().newest(number)) {
             return;
         }
-        boolean primary = seen.stream().anyMatch(Member::writes);
-        boolean runs = seen.stream().anyMatch(Member.Running.class::isInstance);
-        Evidence.Observed evidence = new Evidence.Observed(at, seen, settings, missing(estate, primary, runs));
+
+        Evidence.Observed evidence = new Evidence.Observed(at, seen, settings, missing(estate, seen));
         estate.observed(evidence);
         estate.looks().lookedClosely(answers.configured().map(known -> new CloseLook(began, pods, known)));
         followTimeline(estate, evidence);
@@ -179,8 +178,13 @@ public class CityObserver {
     }
 
     /** A city that stands by lacks what it must have when none of its members runs. */
-    private Duration missing(EstateRuntime estate, boolean primary, boolean runs) {
-        return estate.looks().primaryMissing(primary || runs && !(estate.permit() instanceof Permit.Primary));
+    private static Duration missing(EstateRuntime estate, List<Member> seen) {
+        boolean present = seen.stream().anyMatch(Member::writes)
+                || seen.stream().anyMatch(Member.Running.class::isInstance)
+                        && !(estate.permit() instanceof Permit.Primary);
+        return !present && seen.stream().anyMatch(Member::missedInStall)
+                ? estate.looks().primaryUnknown()
+                : estate.looks().primaryMissing(present);
     }
 
     /** All members are asked at once and the first answer counts: one that is frozen must not hold up the look. */

@@ -8,9 +8,11 @@ import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.Role;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.PromotionSight;
+import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Followers;
 import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.OlderData;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.words.Longer;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Asks one member of the own city what it is. */
 final class MemberQuestion {
@@ -38,10 +41,16 @@ final class MemberQuestion {
         }
 
         /** Silence alone says nothing about what runs there; when it was started may. */
-        Look startedAsSaidBy(Pod pod) {
+        Look startedAsSaidBy(Pod pod, boolean stalled) {
             return member instanceof Member.Silent silent
                     ? new Look(
-                            new Member.Silent(silent.name(), silent.why(), PatroniMembers.notBefore(pod)),
+                            new Member.Silent(
+                                    silent.name(),
+                                    stalled
+                                            ? "the operator itself stalled while it waited for the answer"
+                                            : silent.why(),
+                                    PatroniMembers.notBefore(pod),
+                                    stalled),
                             skew,
                             version)
                     : this;
@@ -49,7 +58,17 @@ final class MemberQuestion {
     }
 
     Look ask(EstateRuntime estate, List<Pod> pods, Pod pod) {
-        return look(estate, pods, pod).startedAsSaidBy(pod);
+        BooleanSupplier stalled = estate.clock().stallsWithin(patroni.timeout());
+        // In a pause a human may restore a backup on purpose.
+        Optional<EpochRecord> held = estate.reading()
+                .heldBy(estate.self())
+                .filter(_ -> !estate.estate().paused());
+        Look look = look(estate, pods, pod);
+        if (look.member() instanceof Member.Running running
+                && held.filter(before -> OlderData.shownBy(running, before)).isPresent()) {
+            estate.looks().starts().showsOlderData(running.name());
+        }
+        return look.startedAsSaidBy(pod, stalled.getAsBoolean());
     }
 
     private Look look(EstateRuntime estate, List<Pod> pods, Pod pod) {
@@ -90,6 +109,9 @@ final class MemberQuestion {
         PatroniIdentity who = status.patroni();
         boolean itself = who.is(estate.local().scope(), name);
         estate.looks().strangers().answered(name, itself);
+        if (itself) {
+            estate.looks().starts().replay().answered(name, status);
+        }
         if (itself && status.received().isPresent() && !status.streams()) {
             estate.streams().stalls().restores(status.restores());
         }
@@ -157,7 +179,8 @@ final class MemberQuestion {
                                 status.systemIdentifier(),
                                 status.lastCommit(),
                                 status.promotable(),
-                                new Followers(status.followers(), status.counted(), status.shared()))))
+                                new Followers(
+                                        status.followers(), status.counted(), status.shared(), status.asynchronous()))))
                 .orElseGet(() -> new Member.Silent(name, "its role is unknown"));
     }
 }

@@ -76,7 +76,7 @@ class ReportingWatcher implements Watcher {
                     case Member.Stopped stopped -> silent.put(member.name(), stopped.state());
                     case Member.Empty _ -> silent.put(member.name(), "no data yet");
                     case Member.Gone _ -> silent.put(member.name(), "its containers don't run");
-                    case Member.Silent(var _, String why, var _) -> silent.put(member.name(), why);
+                    case Member.Silent unanswered -> silent.put(member.name(), unanswered.why());
                     case Member.Unseen _ -> silent.put(member.name(), "it hasn't been seen");
                 }
             }

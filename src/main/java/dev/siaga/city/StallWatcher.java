@@ -65,6 +65,7 @@ class StallWatcher implements Watcher {
         boolean awaited = anotherCityIsBehind(s, leader);
         Optional<Retention> retention =
                 awaited || !places.isEmpty() ? notes.retention(estate.local(), leader.name()) : Optional.empty();
+        retention.ifPresent(known -> estate.looks().starts().replay().delayed(known.delayed()));
         Optional<Lsn> kept = retention.flatMap(Retention::from);
         // A human who delays or pauses a replay wants the old data, for example to rescue rows from it.
         boolean wanted = retention.filter(known -> !known.delayed()).isEmpty()

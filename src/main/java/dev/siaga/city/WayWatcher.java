@@ -123,7 +123,12 @@ public class WayWatcher {
     private void ask(EstateRuntime estate, City city, Estate.Upstream address) {
         try {
             long askedAt = estate.clock().nanoTime();
-            Optional<Duration> roundTrip = question.apply(address, patience(estate, city));
+            Duration timeout = patience(estate, city);
+            BooleanSupplier stalled = estate.clock().stallsWithin(timeout);
+            Optional<Duration> roundTrip = question.apply(address, timeout);
+            if (roundTrip.isEmpty() && stalled.getAsBoolean()) {
+                return; // the database may have answered, so the next turn asks again
+            }
             if (address.equals(estate.estate().upstreams().get(city))) {
                 estate.ways().told(city, askedAt, roundTrip);
                 boolean gone = roundTrip.isEmpty() && holds(estate, city) && silent(estate);

@@ -10,11 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What commits wait for, and whether the last failover lost any that had been acknowledged. Nothing of an estate
+ * What commits wait for, and what the last synchronous failover lost. Nothing of an estate
  * whose commits wait for nobody.
  */
 final class CommitText {
-    static final String NONE_LOST = "no acknowledged write";
 
     private static final Duration NEWS = Duration.ofDays(1);
 
@@ -33,16 +32,16 @@ final class CommitText {
         Optional.ofNullable(status.history()).stream()
                 .flatMap(List::stream)
                 .limit(1)
-                .filter(move -> Reason.keptAcknowledged(move.reason()))
+                .filter(move -> Reason.synchronousFailover(move.reason()))
                 .filter(move -> Words.instant(move.startedAt())
                         .filter(begun -> begun.plus(NEWS).isAfter(now))
                         .isPresent())
-                .forEach(move -> lines.add("  %s took over from %s %s ago: %s was lost"
+                .forEach(move -> lines.add("  %s took over from %s %s ago; WAL lost: %s"
                         .formatted(
                                 Words.or(move.to()),
                                 Words.or(move.from()),
                                 Words.age(move.startedAt(), now),
-                                NONE_LOST)));
+                                HistoryCommand.lost(move))));
         return lines;
     }
 }

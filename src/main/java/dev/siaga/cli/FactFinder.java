@@ -93,6 +93,7 @@ final class FactFinder {
                 city,
                 usable.estate().timing(),
                 usable.estate().commits().synchronous(),
+                local.postgresSecret().isPresent(),
                 OwnerFacts.of(
                         cluster,
                         local,
@@ -165,6 +166,7 @@ final class FactFinder {
         List<Facts.Credentials> all = new ArrayList<>();
         local.credentialsSecret().ifPresent(name -> all.add(secret(rights, name, "username", "password")));
         local.caSecret().ifPresent(name -> all.add(secret(rights, name, "ca.crt")));
+        local.postgresSecret().ifPresent(name -> all.add(secret(rights, name, "username", "password")));
         return all;
     }
 

@@ -35,18 +35,16 @@ final class HistoryCommand extends EstateCommand implements Runnable {
     }
 
     /** Nothing is what nobody has lost; what isn't known says so, with what bounds it. */
-    private static String lost(FailoverPolicyStatus.Move move) {
-        if (Reason.keptAcknowledged(move.reason())) {
-            return CommitText.NONE_LOST;
-        }
+    static String lost(FailoverPolicyStatus.Move move) {
         if (move.lostBytes() != null) {
             return Words.bytes(move.lostBytes());
         }
         if (move.lostSecondsAtMost() != null) {
             return "unknown, the last %.0fs at most".formatted(move.lostSecondsAtMost());
         }
+        String unknown = Reason.synchronousFailover(move.reason()) ? "unknown, none expected" : "unknown";
         return move.lostBytesAtMost() == null
-                ? "unknown"
+                ? unknown
                 : "%s to %s"
                         .formatted(
                                 Words.bytes(Optional.ofNullable(move.lostBytesAtLeast())

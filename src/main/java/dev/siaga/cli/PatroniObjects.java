@@ -106,7 +106,8 @@ final class PatroniObjects {
                         MemberRecord.version(pod.getMetadata().getAnnotations()),
                         place(pod, topologyKey),
                         apart(pod, topologyKey),
-                        ready(pod)))
+                        ready(pod),
+                        FsGroup.opensDataFolder(pod)))
                 .toList();
     }
 

@@ -57,7 +57,7 @@ final class SecretPurposes {
         cities.forEach(city -> measured(city.getSpec()));
         for (CityCluster city : cities) {
             CityClusterSpec.Patroni patroni = city.getSpec().patroni();
-            Stream.of(patroni.credentialsSecret(), patroni.caSecret())
+            Stream.of(patroni.credentialsSecret(), patroni.caSecret(), patroni.postgresSecret())
                     .filter(name -> name != null)
                     .forEach(name -> uses.put(name, EnumSet.of(Purpose.PATRONI)));
         }

@@ -9,14 +9,17 @@ import java.time.Duration;
 final class Absence {
     private long since;
     private boolean missed;
+    private long countedUntil;
 
     Absence(long now) {
         this.since = now;
+        this.countedUntil = now;
     }
 
     synchronized void ends(long now) {
         since = now;
         missed = false;
+        countedUntil = now;
     }
 
     /** The look of this time didn't show it. */
@@ -25,6 +28,14 @@ final class Absence {
             since += Math.max(0, look - since - CitySight.UNASKED.toNanos());
         }
         missed = true;
+        countedUntil = Math.max(since, look);
+    }
+
+    /** Nobody knows whether it was there since the last poll. Answers for how long it is known to be missing. */
+    synchronized Duration skip(long now) {
+        since += now - countedUntil;
+        countedUntil = now;
+        return until(now);
     }
 
     synchronized Duration until(long now) {

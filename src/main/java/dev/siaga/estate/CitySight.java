@@ -275,6 +275,11 @@ public final class CitySight {
         return ofPrimary.until(clock.nanoTime());
     }
 
+    /** The same after a poll that proves nothing: the time since the last one does not count. */
+    public Duration primaryUnknown() {
+        return ofPrimary.skip(clock.nanoTime());
+    }
+
     /** How the kubelets would notice that members of this city are frozen. */
     public void probed(List<Optional<LivenessProbe>> members) {
         liveness = members;

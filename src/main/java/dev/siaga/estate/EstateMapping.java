@@ -115,7 +115,8 @@ public final class EstateMapping {
                         ? Estate.OnServicesDown.MOVE_PRIMARY
                         : Estate.OnServicesDown.READ_ONLY,
                 TrafficMapping.nearest(spec, clusters, self),
-                commits(spec));
+                commits(spec),
+                Boolean.TRUE.equals(spec.fence().alwaysWait()));
     }
 
     private static Estate.Commits commits(FailoverPolicySpec spec) {
@@ -178,6 +179,7 @@ public final class EstateMapping {
                 patroni.port() == null ? 8008 : patroni.port(),
                 Optional.ofNullable(patroni.credentialsSecret()),
                 Optional.ofNullable(patroni.caSecret()),
+                Optional.ofNullable(patroni.postgresSecret()),
                 Optional.ofNullable(spec.streaming().slot()),
                 slotsOfOthers,
                 patroni.dataClaims() == null ? List.of("data", "pgdata") : patroni.dataClaims(),

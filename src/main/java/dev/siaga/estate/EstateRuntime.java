@@ -141,7 +141,8 @@ public final class EstateRuntime {
         lastReign.seen(looked, permit(), clock.nanoTime());
         downtime.seen(looked, clock.now());
         seen.seen(lastReign.lackingPrimary(looked, permit(), clock.now()));
-        streams.seen(looked, estate().cities().size(), estate().timing().fenceGrace(looked));
+        boolean logsIn = local().postgresSecret().isPresent();
+        streams.seen(looked, estate().cities().size(), estate().timing().fenceGrace(looked), logsIn);
     }
 
     public LastReign lastReign() {

@@ -19,10 +19,27 @@ public final class StartSight {
     private final Map<String, Long> failingSince = new HashMap<>();
     private final Set<String> broken = new HashSet<>();
     private final Set<String> cloned = new HashSet<>();
+    private final ReplayCheck replay;
     private Optional<Instant> turnedAt = Optional.empty();
+    private Optional<String> olderData = Optional.empty();
 
     StartSight(OperatorClock clock) {
         this.clock = clock;
+        this.replay = new ReplayCheck(clock);
+    }
+
+    public ReplayCheck replay() {
+        return replay;
+    }
+
+    /** It stays so for the rest of the epoch, however much the member writes afterwards. */
+    public synchronized void showsOlderData(String member) {
+        olderData = Optional.of(member);
+    }
+
+    /** Whether the epoch's record must not follow this city's primary any more. */
+    public synchronized boolean hasOlderData() {
+        return olderData.isPresent();
     }
 
     /** The city has come to a later epoch. */
@@ -30,6 +47,7 @@ public final class StartSight {
         turnedAt = Optional.of(clock.now());
         failingSince.clear();
         cloned.clear();
+        olderData = Optional.empty();
     }
 
     /** Failures count only beside a leader that works: without one Patroni can't rewind, which may be all it takes. */
@@ -69,6 +87,8 @@ public final class StartSight {
                                 Duration.ofNanos(clock.nanoTime() - failingSince.get(name)),
                                 Optional.ofNullable(ranAt.get(name))))
                         .toList(),
-                broken);
+                broken,
+                replay.replaying(last),
+                olderData);
     }
 }

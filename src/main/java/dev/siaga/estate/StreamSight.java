@@ -31,6 +31,7 @@ public final class StreamSight {
     private final OperatorClock clock;
     private final DetourSight detours;
     private final StallSight stalls;
+    private final CommitCheck commits;
     private Map<String, Lsn> counted = Map.of();
     private long countedOn;
     private final Absence ofReceivers;
@@ -50,6 +51,7 @@ public final class StreamSight {
         this.clock = clock;
         this.detours = new DetourSight(clock);
         this.stalls = new StallSight(clock);
+        this.commits = new CommitCheck(clock);
         this.ofReceivers = new Absence(clock.nanoTime());
     }
 
@@ -61,14 +63,24 @@ public final class StreamSight {
         return stalls;
     }
 
-    /** @param stops within which a Patroni that stands still is ended, with its database */
-    synchronized void seen(Evidence looked, int cities, Duration stops) {
+    public CommitCheck commits() {
+        return commits;
+    }
+
+    /**
+     * @param stops within which a Patroni that stands still is ended, with its database
+     * @param logsIn whether the CityCluster names a login for PostgreSQL
+     */
+    synchronized void seen(Evidence looked, int cities, Duration stops, boolean logsIn) {
         Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
         long now = clock.nanoTime();
         detours.seen(looked);
         stalls.looked(looked);
-        count(primary);
+        commits.seen(looked, logsIn, stops);
+        // What a standby had while commits didn't wait proves nothing: the proof begins again afterwards.
+        count(primary.filter(_ -> commits.agrees()));
         settle(looked, primary, stops, now);
+        settled = settled.filter(_ -> commits.agrees());
         Set<String> own = looked.members().stream().map(Member::name).collect(Collectors.toSet());
         List<String> others = primary.stream()
                 .flatMap(p -> p.followers().caughtUp().stream())
@@ -199,7 +211,8 @@ public final class StreamSight {
                 holderLost,
                 certainlyDeaf(evidence),
                 detours.detours(),
-                stalls.stalls());
+                stalls.stalls(),
+                commits.notWaiting());
     }
 
     private Duration since(long nanos) {

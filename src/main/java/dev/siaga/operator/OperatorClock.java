@@ -1,7 +1,16 @@
 package dev.siaga.operator;
 
+import io.netty.channel.EventLoopGroup;
+import io.quarkus.netty.MainEventLoopGroup;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * The two clocks of a replica: the wall clock, which permits are judged by and which may be set, and one that only counts, by which
@@ -14,9 +23,36 @@ public interface OperatorClock {
 
     long nanoTime();
 
+    /** For how long in all this replica was unable to read answers. */
+    default Duration stalled() {
+        return Duration.ZERO;
+    }
+
+    /**
+     * Call it before a request. It then tells whether this replica has stalled for half of the request's timeout: a
+     * missing answer is no evidence against the peer then.
+     */
+    default BooleanSupplier stallsWithin(Duration timeout) {
+        Duration before = stalled();
+        return () -> stalled().minus(before).compareTo(timeout.dividedBy(2)) >= 0;
+    }
+
     /** The clocks of the machine. */
     @Singleton
     final class System implements OperatorClock {
+        private final StallMeter stalls = new StallMeter();
+
+        void start(@Observes StartupEvent started, @MainEventLoopGroup EventLoopGroup eventLoops) {
+            List<Executor> executors = new ArrayList<>(List.of(Thread::startVirtualThread));
+            eventLoops.forEach(executors::add);
+            stalls.start(executors);
+        }
+
+        @Override
+        public Duration stalled() {
+            return stalls.total();
+        }
+
         @Override
         public Instant now() {
             return Instant.now();

@@ -60,7 +60,8 @@ final class SecretDoor {
     private Set<String> ofPatroni(String namespace) {
         return client.resources(CityCluster.class).inNamespace(namespace).list().getItems().stream()
                 .map(city -> city.getSpec().patroni())
-                .flatMap(patroni -> Stream.of(patroni.credentialsSecret(), patroni.caSecret()))
+                .flatMap(
+                        patroni -> Stream.of(patroni.credentialsSecret(), patroni.caSecret(), patroni.postgresSecret()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
     }

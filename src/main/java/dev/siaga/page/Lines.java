@@ -116,7 +116,7 @@ final class Lines {
                 m.startedAt(),
                 m.completedAt(),
                 optional(m.tookSeconds().orElse(null)),
-                m.keptAcknowledged(),
+                m.synchronous() && !m.reported(),
                 m.loss().known(),
                 m.loss().window(),
                 marks);

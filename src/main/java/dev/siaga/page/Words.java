@@ -177,7 +177,7 @@ interface Words {
 
     String lostData();
 
-    String noneAcknowledged();
+    String noLossExpected();
 
     String lostWithin(String time);
 

@@ -1,7 +1,6 @@
 package dev.siaga.primacy;
 
 import dev.siaga.adapter.patroni.ConfigPatch;
-import dev.siaga.adapter.patroni.LogEnd;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.city.CityObserver;
 import dev.siaga.city.MakersResource;
@@ -11,7 +10,6 @@ import dev.siaga.city.Recloning;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.quorum.Moves;
-import dev.siaga.rules.failover.Divergence;
 import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
@@ -29,8 +27,6 @@ import dev.siaga.rules.failover.FailoverDecision.StepDown;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Reason;
 import jakarta.inject.Singleton;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -53,6 +49,7 @@ class FailoverActs {
     private final MemberOrders orders;
     private final LockPass lockPass;
     private final PrimaryLabel label;
+    private final LossReport loss;
 
     FailoverActs(
             Primacy primacy,
@@ -76,6 +73,7 @@ class FailoverActs {
         this.streamEnd = new StreamEnd(changes, notes);
         this.orders = new MemberOrders(patroni, members, notes);
         this.lockPass = new LockPass(notes);
+        this.loss = new LossReport(members, moves);
         this.label = new PrimaryLabel(members, changes);
     }
 
@@ -163,6 +161,10 @@ class FailoverActs {
                 yield Optional.empty();
             }
             case SWITCHING -> streamEnd.named(estate);
+            case FOLLOWING -> {
+                loss.afterwards(estate);
+                yield Optional.empty();
+            }
             default -> Optional.empty();
         };
     }
@@ -180,43 +182,17 @@ class FailoverActs {
 
     private Optional<String> follow(EstateRuntime estate, QuorumReading basis, Follow f) {
         f.divergence().ifPresent(estate.streams().stalls()::turns);
-        return told(estate, f.epoch(), f.divergence())
+        return loss.beforeRewind(estate, f.epoch(), f.divergence())
                 .or(() -> unless(standingBy.mayTurn(estate), ANOTHER_WROTE))
                 .or(() -> StreamEnd.takeBack(estate, basis))
                 .or(() -> standBehind(estate, f.upstream(), f.slot()));
     }
 
-    private Optional<String> told(EstateRuntime estate, long epoch, Optional<Divergence> divergence) {
-        return divergence
-                .map(d -> ended(estate, d))
-                .filter(d -> !moves.diverged(estate, epoch, d))
-                .map(_ -> "the quorum did not take the note of what only this city had");
-    }
-
-    /**
-     * Of a database that was killed Patroni shows no more than the segment in which its log ended; its Pod may tell the position. It counts where all of
-     * the city's members tell theirs: any of them may have been the primary.
-     */
-    private Divergence ended(EstateRuntime estate, Divergence shown) {
-        List<Optional<LogEnd>> told = members.pods(estate.local()).stream()
-                .flatMap(List::stream)
-                .map(pod -> LogEnd.in(pod.getMetadata().getAnnotations()))
-                .toList();
-        return told.stream().allMatch(Optional::isPresent)
-                ? told.stream()
-                        .flatMap(Optional::stream)
-                        .filter(end -> end.timeline() == shown.timeline())
-                        .max(Comparator.comparing(LogEnd::at))
-                        .map(end -> shown.ended(end.timeline(), end.at()))
-                        .orElse(shown)
-                : shown;
-    }
-
     /** First nobody may hold the lock; the data goes only when the city has turned to the new primary, which the next decisions see to. */
     private Optional<String> reclone(EstateRuntime estate, FailoverDecision.Reclone r) {
         boolean begun = estate.permit() instanceof Permit.Recloning;
-        Optional<String> obstacle =
-                told(estate, r.epoch(), r.divergence()).or(() -> unless(standingBy.reclone(estate, r), ANOTHER_WROTE));
+        Optional<String> obstacle = loss.beforeRewind(estate, r.epoch(), r.divergence())
+                .or(() -> unless(standingBy.reclone(estate, r), ANOTHER_WROTE));
         if (obstacle.isPresent() || !begun) {
             return obstacle;
         }

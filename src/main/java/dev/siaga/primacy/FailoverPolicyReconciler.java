@@ -66,6 +66,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private final Errands<EstateKey> leading = new Errands<>(Turnstile.brisk());
     private final QuorumMembers members;
     private final EstateNews news;
+    private final DnsCondition dns;
 
     FailoverPolicyReconciler(
             EstateRegistry estates,
@@ -77,6 +78,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             DecisionReports reports,
             QuorumMembers members,
             EstateNews news,
+            DnsCondition dns,
             Refusals refusals,
             AppliedCondition applied) {
         super(
@@ -93,6 +95,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         this.reports = reports;
         this.members = members;
         this.news = news;
+        this.dns = dns;
     }
 
     /** What the framework does for the finalizer it tries again for ever, about every quarter of a minute. */
@@ -187,6 +190,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 last.decision(),
                 last.obstacle(),
                 reader.leftOut(estate.key()).orElseGet(members::finding),
+                conditions -> dns.of(conditions, estate.estate()),
                 move -> reports.linksOf(estate, move));
     }
 

@@ -132,7 +132,8 @@ final class HoldingProof {
     private static EpochRecord advanced(EstateRuntime estate, EpochRecord last, Timing timing) {
         Optional<Member.Running> primary = estate.evidence()
                 .running(Member.Role.PRIMARY)
-                .filter(p -> OtherDatabase.counts(last, p.systemIdentifier(), p.position()));
+                .filter(p -> OtherDatabase.counts(last, p.systemIdentifier(), p.position()))
+                .filter(_ -> !estate.looks().starts().hasOlderData());
         EpochRecord record =
                 primary.map(p -> OtherDatabase.afterUpgrade(last, p)).orElse(last);
         Lsn position = primary.map(Member.Running::position).orElse(record.position());

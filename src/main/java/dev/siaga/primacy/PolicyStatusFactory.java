@@ -69,18 +69,15 @@ final class PolicyStatusFactory {
             FailoverDecision decision,
             Optional<String> obstacle,
             MembersFinding members,
+            Function<Conditions, Optional<Condition>> dns,
             Function<Move, MoveHistory.Links> linksOf) {
         Optional<FailoverPolicyStatus> before = Optional.ofNullable(policy.getStatus());
         Readiness readiness = estate.readiness().told(s);
         List<LevelEntry> levels = levels(before, readiness, s);
         Optional<ReplicationStatus> replication = ReplicationStatus.of(estate, s);
+        Conditions known = conditions(policy, before);
         List<Condition> conditions = conditions(
-                policy,
-                before,
-                s,
-                readiness,
-                estate.looks().freezeCover(s.estate().timing()),
-                members);
+                known, s, readiness, estate.looks().freezeCover(s.estate().timing()), members);
         return new FailoverPolicyStatus(
                 policy.getMetadata().getGeneration(),
                 holder(s).orElse(null),
@@ -103,9 +100,11 @@ final class PolicyStatusFactory {
                 replication
                         .map(now -> now.told(before.map(FailoverPolicyStatus::replication)))
                         .orElse(null),
-                Stream.concat(
+                Stream.of(
                                 conditions.stream(),
-                                ReplicationStatus.condition(conditions(policy, before), replication, s).stream())
+                                ReplicationStatus.condition(known, replication, s).stream(),
+                                dns.apply(known).stream())
+                        .flatMap(Function.identity())
                         .toList());
     }
 
@@ -141,13 +140,7 @@ final class PolicyStatusFactory {
     }
 
     private static List<Condition> conditions(
-            FailoverPolicy policy,
-            Optional<FailoverPolicyStatus> before,
-            Snapshot s,
-            Readiness readiness,
-            FreezeCover cover,
-            MembersFinding members) {
-        Conditions conditions = conditions(policy, before);
+            Conditions conditions, Snapshot s, Readiness readiness, FreezeCover cover, MembersFinding members) {
         boolean ready = readiness.level() == SiagaLevel.NORMAL || readiness.level() == SiagaLevel.SIAGA_3;
         return List.of(
                 conditions.of(

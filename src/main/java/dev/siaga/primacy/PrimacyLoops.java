@@ -1,6 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.city.CityObserver;
+import dev.siaga.city.CommitSettingsPoll;
 import dev.siaga.city.WayWatcher;
 import dev.siaga.city.WriteTrial;
 import dev.siaga.estate.Crowd;
@@ -47,6 +48,7 @@ public class PrimacyLoops {
     private final EstateRegistry estates;
     private final CityObserver observer;
     private final WriteTrial trial;
+    private final CommitSettingsPoll commits;
     private final WayWatcher ways;
     private final Guard guard;
     private final GuardWatch guardWatch;
@@ -61,6 +63,7 @@ public class PrimacyLoops {
     private final Chores<EstateKey> looking = new Chores<>(Turnstile.briskAtLeast(() -> share));
 
     private final Chores<EstateKey> trying = new Chores<>(Turnstile.unhurried());
+    private final Chores<EstateKey> verifying = new Chores<>(Turnstile.brisk());
     private final Chores<EstateKey> guarding = new Chores<>(Turnstile.patient());
 
     private volatile List<Loop> loops = List.of();
@@ -69,6 +72,7 @@ public class PrimacyLoops {
             EstateRegistry estates,
             CityObserver observer,
             WriteTrial trial,
+            CommitSettingsPoll commits,
             WayWatcher ways,
             Guard guard,
             GuardWatch guardWatch,
@@ -83,6 +87,7 @@ public class PrimacyLoops {
         this.estates = estates;
         this.observer = observer;
         this.trial = trial;
+        this.commits = commits;
         this.ways = ways;
         this.guard = guard;
         this.guardWatch = guardWatch;
@@ -133,6 +138,7 @@ public class PrimacyLoops {
         share = LookPace.share(estates.all(), pace.sparing());
         whereDue(estate -> estate.looks().lookDue(pace.of(estate)) && !rests(estate), looking, this::look);
         whereDue(trial::due, trying, estate -> guarded(estate, "asking whether Patroni takes changes", trial::attempt));
+        whereDue(commits::due, verifying, estate -> guarded(estate, "reading the settings of commits", commits::poll));
         whereDue(guard::dueWithAll, guarding, estate -> guarded(estate, "looking at the fence", guard::check));
     }
 

@@ -9,6 +9,7 @@ import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.Reason;
 import dev.siaga.rules.failover.Receipts;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Synchrony;
@@ -32,9 +33,15 @@ import java.util.stream.Collectors;
  * @param receiving the other cities that receive the primary's log
  * @param standing how far the estate is with what the policy asks for; empty where that is nothing
  * @param way to the last city that a commit needs, and back
+ * @param unverified why the primary's city can't read the effective synchronous_commit
  */
 record ReplicationStatus(
-        boolean counts, int needed, List<City> receiving, Optional<Synchrony> standing, Optional<Duration> way) {
+        boolean counts,
+        int needed,
+        List<City> receiving,
+        Optional<Synchrony> standing,
+        Optional<Duration> way,
+        Optional<String> unverified) {
     static final String TYPE = "Synchronous";
 
     /**
@@ -66,19 +73,28 @@ record ReplicationStatus(
                 needed,
                 receiving,
                 policy.commits().synchronous()
-                        ? Optional.of(Synchrony.of(
-                                policy.cities(),
-                                policy.commits(),
-                                receipts.waits(),
-                                new Synchrony.Streaming(
-                                        Set.copyOf(receiving),
-                                        leaders(q),
-                                        Synchrony.namesake(s, q),
-                                        Synchrony.shared(s, receipts),
-                                        undoing(findings),
-                                        byPatroni(s))))
+                        ? receipts.notWaiting()
+                                .<Synchrony>map(Synchrony.NotWaiting::new)
+                                .or(() -> Optional.of(Synchrony.of(
+                                        policy.cities(),
+                                        policy.commits(),
+                                        receipts.waits(),
+                                        new Synchrony.Streaming(
+                                                Set.copyOf(receiving),
+                                                leaders(q),
+                                                Synchrony.namesake(s, q),
+                                                Synchrony.shared(s, receipts),
+                                                undoing(findings),
+                                                byPatroni(s)))))
                         : Optional.empty(),
-                way(findings, primary, policy.cities(), needed));
+                way(findings, primary, policy.cities(), needed),
+                primary.equals(s.self()) ? unverified(estate) : Optional.empty());
+    }
+
+    private static Optional<String> unverified(EstateRuntime estate) {
+        return estate.local().postgresSecret().isEmpty()
+                ? Optional.of("name a login in the CityCluster's patroni.postgresSecret")
+                : estate.streams().commits().pollFailure();
     }
 
     private static Optional<Duration> way(
@@ -163,7 +179,17 @@ record ReplicationStatus(
                         TYPE,
                         true,
                         "InStep",
-                        "each commit waits until %s: no failover loses an acknowledged write".formatted(have()));
+                        "each commit waits until %s: no failover loses an acknowledged write".formatted(have())
+                                + unverified
+                                        .map(why ->
+                                                ", if synchronous_commit is on. Siaga can't read that setting; " + why)
+                                        .orElse(""));
+            case Synchrony.NotWaiting(String why) ->
+                conditions.of(
+                        TYPE,
+                        false,
+                        Reason.COMMITS_NOT_WAITING.word(),
+                        "commits don't wait for other cities, so a failover may lose the last writes; " + why);
             case Synchrony.Coming _ ->
                 conditions.of(
                         TYPE,

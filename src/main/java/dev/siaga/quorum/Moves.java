@@ -86,7 +86,7 @@ public class Moves {
      * other holder goes what it wrote after its last report.
      */
     private static Loss loss(EstateRuntime estate, QuorumReading seen, Lsn mine, String reason) {
-        if (Reason.keptAcknowledged(reason)) {
+        if (Reason.synchronousFailover(reason)) {
             return Loss.Unknown.UNBOUNDED;
         }
         Optional<EpochRecord> last = seen.epoch()
@@ -151,6 +151,16 @@ public class Moves {
                                         .then(put(estate, at.move().diverged(divergence))),
                                 estate.patience()))
                 .isPresent();
+    }
+
+    /** Notes the exact loss of the failover of an epoch, where it is still unknown or only a range. */
+    public void measured(EstateRuntime estate, long epoch, Divergence exact) {
+        stored(estate, epoch)
+                .filter(at -> at.move().divergedBytes() == null)
+                .ifPresent(at -> etcd.applied(
+                        Txn.when(at.unchanged(estate.key()))
+                                .then(put(estate, at.move().diverged(exact))),
+                        estate.patience()));
     }
 
     /** The epoch that another won from this city. While it was away primacy may have gone on. */

@@ -196,7 +196,7 @@ public final class QuorumDocuments {
         /** The move as its old primary tells it when it comes back. */
         MoveDocument diverged(Divergence told) {
             Long bytes = told.exact() ? (Long) told.atLeast() : null;
-            String until = told.lastCommit().map(Instant::toString).orElse(null);
+            String until = told.lastCommit().map(Instant::toString).orElse(divergedUntil);
             return with(completedAt, rtoSeconds, bytes, bytes, until, LossBound.of(told, lossBound));
         }
 

@@ -1,6 +1,7 @@
 package dev.siaga.quorum;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.siaga.rules.failover.Receipts;
 import dev.siaga.rules.words.City;
 import io.quarkus.runtime.annotations.RegisterForReflection;
@@ -14,14 +15,17 @@ import java.util.stream.Collectors;
 /** {@link Receipts} as a part of the epoch's document; an operator that doesn't know it leaves it out, and then only the fence counts. */
 @RegisterForReflection
 @JsonIgnoreProperties(ignoreUnknown = true)
-record ReceiptsDocument(boolean waits, Map<String, Set<String>> members, int suspicions, boolean suspected) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record ReceiptsDocument(
+        boolean waits, Map<String, Set<String>> members, int suspicions, boolean suspected, String notWaiting) {
     Receipts parse() {
         return new Receipts(
                 waits,
                 Optional.ofNullable(members).orElse(Map.of()).entrySet().stream()
                         .collect(Collectors.toMap(e -> new City(e.getKey()), e -> Set.copyOf(e.getValue()))),
                 (int) QuorumDocuments.atLeast(0, "suspicions", suspicions),
-                suspected);
+                suspected,
+                Optional.ofNullable(notWaiting));
     }
 
     /** Null where commits wait for nobody, as in every estate of an earlier version. */
@@ -31,6 +35,11 @@ record ReceiptsDocument(boolean waits, Map<String, Set<String>> members, int sus
         }
         Map<String, Set<String>> byName = new TreeMap<>();
         receipts.members().forEach((city, members) -> byName.put(city.name(), new TreeSet<>(members)));
-        return new ReceiptsDocument(receipts.waits(), byName, receipts.suspicions(), receipts.suspected());
+        return new ReceiptsDocument(
+                receipts.waits(),
+                byName,
+                receipts.suspicions(),
+                receipts.suspected(),
+                receipts.notWaiting().orElse(null));
     }
 }

@@ -7,6 +7,7 @@ import dev.siaga.estate.TrafficPlan;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Check;
 import dev.siaga.estate.TrafficPlan.Instances;
+import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Readers;
 import dev.siaga.rules.traffic.InstanceHealth;
@@ -58,7 +59,7 @@ final class EstateWatch {
         Optional<Boolean> usable = Readers.usable(estate.snapshot(now));
         database = usable.map(u -> database.map(d -> d.seen(u, now)).orElseGet(() -> new Lasting(u, now)))
                 .or(() -> database);
-        Round round = new Round(estate.key().namespace(), now);
+        Round round = new Round(estate.key().namespace(), estate.clock(), now);
         Map<String, ServiceSight> seen = new HashMap<>();
         for (TrafficPlan.Service service : estate.plan().services()) {
             seen.put(service.name(), round.look(service));
@@ -96,10 +97,12 @@ final class EstateWatch {
     /** One look at all of them. */
     private final class Round {
         private final String namespace;
+        private final OperatorClock clock;
         private final Instant now;
         private final Set<String> met = new HashSet<>();
 
-        Round(String namespace, Instant now) {
+        Round(String namespace, OperatorClock clock, Instant now) {
+            this.clock = clock;
             this.namespace = namespace;
             this.now = now;
         }
@@ -137,7 +140,7 @@ final class EstateWatch {
                 String key = pod.getMetadata().getUid() + ":" + kind.port();
                 met.add(key);
                 InstanceHealth health = instances
-                        .computeIfAbsent(key, k -> new InstanceWatch(client, threads))
+                        .computeIfAbsent(key, k -> new InstanceWatch(client, threads, clock))
                         .look(pod, kind.port(), check);
                 healths.add(health);
                 if (InstanceWatch.ready(pod)) {

@@ -1,5 +1,6 @@
 package dev.siaga.traffic;
 
+import dev.siaga.adapter.wire.DnsCache;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.traffic.HostName.Known;
 import dev.siaga.traffic.HostName.Resolver;
@@ -29,7 +30,7 @@ public class HostNames {
 
     @Inject
     HostNames() {
-        this(InetAddress::getAllByName, threads(), System::nanoTime);
+        this(DnsCache.SYSTEM::lookUp, threads(), System::nanoTime);
     }
 
     HostNames(Resolver resolver, Executor threads, LongSupplier nanoTime) {

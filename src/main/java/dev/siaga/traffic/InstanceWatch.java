@@ -3,11 +3,13 @@ package dev.siaga.traffic;
 import dev.siaga.adapter.service.InstanceClient;
 import dev.siaga.city.EstatePods;
 import dev.siaga.estate.TrafficPlan.Check;
+import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.traffic.InstanceHealth;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BooleanSupplier;
 
 /**
  * One Pod of a service, and how it has answered lately. A Pod that isn't ready doesn't work, whatever it would answer, and begins anew when it is:
@@ -16,12 +18,14 @@ import java.util.concurrent.ExecutorService;
 final class InstanceWatch {
     private final InstanceClient client;
     private final ExecutorService threads;
+    private final OperatorClock clock;
     private InstanceHealth health = InstanceHealth.UNKNOWN;
     private boolean asking;
     private Optional<Long> askedAt = Optional.empty();
     private long round;
 
-    InstanceWatch(InstanceClient client, ExecutorService threads) {
+    InstanceWatch(InstanceClient client, ExecutorService threads, OperatorClock clock) {
+        this.clock = clock;
         this.client = client;
         this.threads = threads;
     }
@@ -47,21 +51,22 @@ final class InstanceWatch {
         asking = true;
         askedAt = Optional.of(System.nanoTime());
         long asked = round;
+        BooleanSupplier stalled = clock.stallsWithin(check.within());
         threads.submit(() -> {
             boolean good = false;
             try {
                 good = !(onNode && client.guarded(address))
                         && client.fault(address, check.status(), check.within()).isEmpty();
             } finally {
-                answered(good, check.failures(), asked);
+                answered(good, !good && stalled.getAsBoolean(), check.failures(), asked);
             }
         });
     }
 
-    /** An answer from before the Pod was last not ready says nothing of what runs there now. */
-    private synchronized void answered(boolean good, int limit, long asked) {
+    /** An answer from before the Pod was last not ready says nothing of what runs there now. Nor does a timeout while the operator stalled. */
+    private synchronized void answered(boolean good, boolean operatorStalled, int limit, long asked) {
         asking = false;
-        if (asked == round) {
+        if (asked == round && !operatorStalled) {
             health = health.answered(good, limit);
         }
     }

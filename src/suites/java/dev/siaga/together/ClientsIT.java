@@ -9,6 +9,7 @@ import org.junit.platform.suite.api.Suite;
         names = {
             "dev.siaga.adapter.prometheus.IndicatorReaderIT",
             "dev.siaga.slo.RecordedReaderIT",
+            "dev.siaga.city.SettingsClientIT",
             "dev.siaga.page.PictureIT",
             "dev.siaga.install.QuorumRolesIT"
         })

@@ -93,7 +93,8 @@ final class AnsweringPatroni extends PatroniClient {
                         OptionalInt.empty(),
                         others.getOrDefault(host, new PatroniIdentity("4.1.5", "orders-db", host)),
                         true,
-                        Optional.of(clock.now())));
+                        Optional.of(clock.now()),
+                        Optional.empty()));
     }
 
     @Override

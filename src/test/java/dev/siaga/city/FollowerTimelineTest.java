@@ -96,6 +96,7 @@ class FollowerTimelineTest {
                 OptionalInt.empty(),
                 new PatroniIdentity("4.1.5", "orders-db", "leader"),
                 true,
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -96,6 +96,7 @@ class PatroniMembersTest {
                 city.port(),
                 Optional.empty(),
                 Optional.of("ca"),
+                Optional.empty(),
                 city.slot(),
                 city.slotsOfOthers(),
                 city.dataClaims(),

@@ -1,11 +1,13 @@
 package dev.siaga.city;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,27 @@ final class RealPostgres implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         start();
+    }
+
+    /** From the next start on, it wants a password by SCRAM, and TLS. */
+    void requirePasswordAndTls() throws IOException {
+        Files.writeString(data.resolve("pg_hba.conf"), "hostssl all all all scram-sha-256\n");
+        Files.writeString(data.resolve("postgresql.conf"), "ssl = on\n", StandardOpenOption.APPEND);
+        var command = new ArrayList<>(AS_POSTGRES);
+        command.addAll(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=db"));
+        command.addAll(List.of("-keyout", data + "/server.key", "-out", data + "/server.crt"));
+        assertEquals(0, run(command));
+    }
+
+    /** As the superuser, while it needs no password. */
+    void execute(String sql) throws IOException {
+        assertEquals(0, run(as("psql", "-h", address, "-c", sql)), sql);
+    }
+
+    /** A clean shutdown. */
+    void stop() {
+        signal("INT");
+        server.onExit().join();
     }
 
     void start() {

@@ -15,11 +15,11 @@ class CommitTextTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
     @Test
-    void what_a_commit_waits_for_is_told_and_that_a_failover_lost_none() {
+    void what_a_commit_waits_for_is_told_and_that_the_loss_of_a_failover_is_not_known_yet() {
         assertEquals(
                 List.of(
                         "  each commit waits 12ms for other cities",
-                        "  bandung took over from jakarta 5m ago: no acknowledged write was lost"),
+                        "  bandung took over from jakarta 5m ago; WAL lost: unknown, none expected"),
                 lines("12ms", "True", "HolderSealed", "2026-11-20T11:55:00Z"));
     }
 

@@ -73,7 +73,7 @@ class DetourSightTest {
     }
 
     private static Member running(String name, Member.Role role, long timeline, String... followers) {
-        var fed = new Followers(Set.of(followers), Set.of(), Set.of());
+        var fed = new Followers(Set.of(followers), Set.of(), Set.of(), Set.of());
         return new Member.Running(
                 name, "10.0.0.1", role, timeline, Lsn.ZERO, true, Optional.empty(), Optional.empty(), true, fed);
     }

@@ -7,6 +7,7 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityService;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicySpec;
+import dev.siaga.api.v1alpha1.PolicyFence;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.quorum.QuorumParser;
 import dev.siaga.rules.failover.EpochRecord;
@@ -60,7 +61,7 @@ public final class GivenEstate {
                 onReplicasLost,
                 new FailoverPolicySpec.Lease("8s", "2s", "2s"),
                 new FailoverPolicySpec.PatroniTiming("20s", "2s", "3s"),
-                new FailoverPolicySpec.Fence(false, "2s"),
+                new PolicyFence(false, "2s", false),
                 "30s",
                 new FailoverPolicySpec.Placement("kubernetes.io/hostname", 1, "Evict"),
                 "3m",
@@ -85,7 +86,7 @@ public final class GivenEstate {
         cluster.getMetadata().setNamespace(KEY.namespace());
         cluster.getMetadata().setGeneration(2L);
         cluster.setSpec(new CityClusterSpec(
-                new CityClusterSpec.Patroni("orders-db", null, null, null, credentialsSecret, null, null, null),
+                new CityClusterSpec.Patroni("orders-db", null, null, null, credentialsSecret, null, null, null, null),
                 new CityClusterSpec.Streaming("10.0.0.1", null, null, null, null),
                 List.of(nearest),
                 null,
@@ -207,7 +208,7 @@ public final class GivenEstate {
         CityCluster edited = city(JAKARTA);
         CityClusterSpec spec = edited.getSpec();
         edited.setSpec(new CityClusterSpec(
-                new CityClusterSpec.Patroni(scope, label, null, null, null, null, null, null),
+                new CityClusterSpec.Patroni(scope, label, null, null, null, null, null, null, null),
                 spec.streaming(),
                 spec.nearest(),
                 null,

@@ -118,8 +118,8 @@ class StreamSightTest {
                 Optional.empty(),
                 Optional.empty(),
                 true,
-                new Followers(Set.of(names), Set.of(), Set.of()));
-        streams.seen(GivenEstate.look(clock.now(), false, primary), 3, Duration.ofSeconds(30));
+                new Followers(Set.of(names), Set.of(), Set.of(), Set.of()));
+        streams.seen(GivenEstate.look(clock.now(), false, primary), 3, Duration.ofSeconds(30), false);
     }
 
     private void sees(int stops) {
@@ -129,7 +129,8 @@ class StreamSightTest {
         streams.seen(
                 new Evidence.Observed(clock.now(), List.of(primary), Optional.of(settings), Duration.ZERO),
                 3,
-                Duration.ofSeconds(stops));
+                Duration.ofSeconds(stops),
+                false);
     }
 
     private Evidence look() {

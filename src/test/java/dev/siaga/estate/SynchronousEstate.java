@@ -70,7 +70,8 @@ public final class SynchronousEstate {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
         return new Altered(s)
                 .with(new Evidence.Observed(s.now(), List.of(), Optional.of(settings), Duration.ZERO))
                 .with(streams)
@@ -87,6 +88,6 @@ public final class SynchronousEstate {
                 Duration.ZERO,
                 Optional.empty(),
                 Evidence.Writes.OPEN,
-                new Evidence.Awaited(names, names.isPresent(), false));
+                new Evidence.Awaited(names, names.isPresent(), false, Optional.empty()));
     }
 }

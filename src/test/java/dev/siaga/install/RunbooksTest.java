@@ -59,6 +59,7 @@ class RunbooksTest {
             "PublishedElsewhere",
             "ReadOnly",
             "Recloning",
+            "Resolved",
             "Served",
             "Sound",
             "Standby",

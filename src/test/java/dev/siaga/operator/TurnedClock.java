@@ -7,6 +7,7 @@ import java.time.Instant;
 public final class TurnedClock implements OperatorClock {
     private final Instant start;
     private Duration passed = Duration.ZERO;
+    private Duration stalled = Duration.ZERO;
 
     public TurnedClock() {
         this(Instant.EPOCH);
@@ -18,6 +19,17 @@ public final class TurnedClock implements OperatorClock {
 
     public void passes(Duration time) {
         passed = passed.plus(time);
+    }
+
+    /** So much time passes in which the operator can't read answers. */
+    public void stalls(Duration time) {
+        passes(time);
+        stalled = stalled.plus(time);
+    }
+
+    @Override
+    public Duration stalled() {
+        return stalled;
     }
 
     @Override

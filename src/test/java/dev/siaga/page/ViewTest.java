@@ -49,7 +49,7 @@ class ViewTest {
     }
 
     @Test
-    void one_that_lost_no_acknowledged_write_says_so_before_anything_is_counted() {
+    void the_loss_of_a_synchronous_failover_is_unknown_until_it_is_measured() {
         String html = rendered(new MoveLine(
                 5,
                 Optional.of("jakarta"),
@@ -63,7 +63,7 @@ class ViewTest {
                 Optional.of(Duration.ofSeconds(27)),
                 CourseLeg.Marks.NONE));
 
-        assertTrue(html.contains(">no acknowledged write<"), html);
+        assertTrue(html.contains(">unknown, none expected<"), html);
     }
 
     @Test

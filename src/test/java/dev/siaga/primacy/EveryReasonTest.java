@@ -61,6 +61,7 @@ class EveryReasonTest {
                 decision,
                 Optional.empty(),
                 MembersFinding.NOT_ASKED,
+                _ -> Optional.empty(),
                 _ -> new MoveHistory.Links(Optional.empty(), Optional.empty())));
 
         FailoverPolicyStatus status = policy.getStatus();

@@ -43,6 +43,7 @@ class LevelStatusTest {
                 FailoverDecider.decide(seen),
                 Optional.empty(),
                 MembersFinding.NOT_ASKED,
+                _ -> Optional.empty(),
                 _ -> new MoveHistory.Links(Optional.empty(), Optional.empty()));
     }
 }

@@ -66,6 +66,7 @@ class NextPolicyTest implements StatusDesk<FailoverPolicy> {
                     null,
                     null,
                     null,
+                    null,
                     new Refusals(new SimpleMeterRegistry()),
                     applied);
         }

@@ -274,6 +274,7 @@ public final class Replica {
                 8008,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.of("siaga"),
                 Set.of("siaga"),
                 List.of("pgdata"),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.rules.failover.Estate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Plays seeds for a test, and says of each that breaks how to play it again. */
@@ -23,6 +24,20 @@ final class Histories {
         assertTrue(estate.witness.relied);
         return estate.cities.get(
                 estate.names.indexOf(estate.witness.holder().orElseThrow().city()));
+    }
+
+    /** The seeds of three cities whose policy permits no loss, and doesn't make every failover wait for the fence. */
+    static LongStream holdingOnBreach() {
+        return LongStream.iterate(1, seed -> seed + 1).filter(seed -> {
+            Scenario drawn = new SimEstate(seed, 3, Estate.Commits.WAIT, Mutant.NONE, null).scenario;
+            return drawn.onRpoBreach() == Estate.OnRpoBreach.HOLD
+                    && !drawn.operatorsOnly()
+                    && !drawn.alwaysWaitForFence();
+        });
+    }
+
+    static void pass(SimEstate estate, int seconds) {
+        estate.world.run(estate.world.now() + seconds * World.S);
     }
 
     static void hold(int cities, Estate.Commits commits, List<Long> seeds, List<Fault> faults) {

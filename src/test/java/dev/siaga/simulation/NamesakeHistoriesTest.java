@@ -1,5 +1,6 @@
 package dev.siaga.simulation;
 
+import static dev.siaga.simulation.Histories.pass;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -99,9 +100,5 @@ class NamesakeHistoriesTest {
                 .filter(member -> member.patroni.holds)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static void pass(SimEstate estate, int seconds) {
-        estate.world.run(estate.world.now() + seconds * World.S);
     }
 }

@@ -46,7 +46,7 @@ public final class DemoMain {
         Program.end(() -> play(args));
     }
 
-    private static boolean play(String[] args) throws Exception {
+    static boolean play(String[] args) throws Exception {
         var progress = Progress.printing();
         var met = false;
         var words = List.of(args).subList(1, args.length);

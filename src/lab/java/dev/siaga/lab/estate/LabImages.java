@@ -2,6 +2,7 @@ package dev.siaga.lab.estate;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.lab.JavaProgram;
+import dev.siaga.lab.OperatorJar;
 import dev.siaga.lab.OperatorProgram;
 import dev.siaga.lab.Tools;
 import dev.siaga.lab.maker.Maker;
@@ -50,7 +51,7 @@ public final class LabImages {
                                         "SIAGA_PATRONI",
                                         Tools.installed().patroni().toString())),
                 "ghcr.io/siaga-dev/siaga",
-                Map.of("entrypoint", operator(), "user", operatorsUser()),
+                Map.of("entrypoint", operator(), "user", operatorsUser(), "folders", operatorsFolders()),
                 "ghcr.io/siaga-dev/lab-api",
                 Map.of("entrypoint", List.of(Tools.installed().api().toString())),
                 "ghcr.io/siaga-dev/lab-load",
@@ -80,12 +81,16 @@ public final class LabImages {
     }
 
     private static List<String> operator() {
-        if (Tools.repository().startsWith("/tmp")) {
-            throw new IllegalStateException(
-                    "this checkout lies in /tmp, where the operator's Pods have a volume of their own: move it to another folder");
-        }
+
         return OperatorProgram.chosen()
                 .command(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), List.of("-Xmx128m"));
+    }
+
+    /** Its Pod has a volume at /tmp, which would hide a source tree that lies there. */
+    private static Map<String, String> operatorsFolders() {
+        var program = OperatorProgram.chosen().executable().orElse(OperatorJar.CACHE);
+        var folder = program.getParent().toString();
+        return Map.of(folder, folder);
     }
 
     /** As in its manifest, nobody in particular; but root where this source tree lies in a folder that only root may enter. */

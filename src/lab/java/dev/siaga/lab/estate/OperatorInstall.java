@@ -96,7 +96,7 @@ public final class OperatorInstall {
 
     private static Map<String, String> wordsOfOperator(Lab lab, Layout layout, City city) {
         var quorum = Stream.concat(Stream.of(city), lab.others(city).stream())
-                .map(each -> "https://" + each.hostIp() + ":2479")
+                .map(each -> "https://" + each.quorumName() + ":2479")
                 .collect(Collectors.joining(","));
         return Map.of(
                 "city", city.name(),

@@ -179,6 +179,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     public void undoFaults() {
         lab.healAll();
         for (City city : lab.everyCity()) {
+            lab.city(city.name()).dnsDown(false);
             if (!lab.city(city.name()).hasPower()) {
                 lab.restore(city.name());
             }

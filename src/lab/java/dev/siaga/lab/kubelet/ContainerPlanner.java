@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,8 @@ record ContainerPlanner(Machine machine, Supplier<Pod> pod, PodNetwork network, 
         var mounts = new ArrayList<>(machine.names().mounts(folder));
         image.folders().forEach((target, source) -> mounts.add(new Mount(source, target, true)));
         mounts.addAll(volumes.mounts(container, environment));
+        // As a container runtime does it: a mount inside another one comes later, and isn't hidden by it.
+        mounts.sort(Comparator.comparingInt(mount -> Path.of(mount.target()).getNameCount()));
         var root = new ContainerRoot(
                 folder.resolve(container.getName()),
                 fields.hostname(),

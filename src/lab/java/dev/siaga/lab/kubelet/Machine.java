@@ -29,7 +29,10 @@ record Machine(
                 new TokenSource(client, clock),
                 new Sources(client),
                 services,
-                new Names(services, settings.images().resolveSibling(Names.RECORDS)),
+                new Names(
+                        services,
+                        settings.images().resolveSibling(Names.RECORDS),
+                        settings.root().resolve(Names.OUTAGE)),
                 clock);
     }
 }

@@ -1,6 +1,7 @@
 package dev.siaga.lab.kubelet;
 
 import dev.siaga.lab.City;
+import dev.siaga.lab.Network;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
@@ -17,9 +18,13 @@ import java.util.TreeSet;
 
 /**
  * What a cluster's DNS would answer, as a hosts file in each Pod: its own name, every Service, the Pods behind headless Services, the members of the
- * quorum, and what the file {@value #RECORDS} beside the images says, as the public DNS would. Other names fail at once.
+ * quorum, and what the file {@value #RECORDS} beside the images says, as the public DNS would. Other names fail at once. While DNS is down, the file has only the
+ * Pod's own name, and each lookup waits for a name server that doesn't answer.
  */
-final class Names {
+public final class Names {
+    /** DNS is down while this file is in the kubelet's folder. */
+    public static final String OUTAGE = "dns-down";
+
     /** Lines of an address and its names. */
     static final String RECORDS = "records";
 
@@ -27,8 +32,10 @@ final class Names {
 
     private final Services services;
     private final Path records;
+    private final Path outage;
 
-    Names(Services services, Path records) {
+    Names(Services services, Path records, Path outage) {
+        this.outage = outage;
         this.services = services;
         this.records = records;
     }
@@ -43,8 +50,13 @@ final class Names {
     void write(Path podFolder, Pod pod, String podIp) {
         try {
             Files.createDirectories(podFolder);
-            overwrite(podFolder.resolve("hosts"), hosts(pod, podIp));
-            overwrite(podFolder.resolve("resolv.conf"), "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n");
+            var down = Files.exists(outage);
+            overwrite(podFolder.resolve("hosts"), ownNames(pod, podIp) + (down ? "" : otherNames(pod)));
+            overwrite(
+                    podFolder.resolve("resolv.conf"),
+                    down
+                            ? "nameserver " + Network.NOWHERE_IP + "\n"
+                            : "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -61,7 +73,7 @@ final class Names {
         }
     }
 
-    private String hosts(Pod pod, String podIp) throws IOException {
+    private static String ownNames(Pod pod, String podIp) {
         var namespace = pod.getMetadata().getNamespace();
         var hostname = Optional.ofNullable(pod.getSpec().getHostname())
                 .orElse(pod.getMetadata().getName());
@@ -69,13 +81,18 @@ final class Names {
         var full = subdomain
                 .map(domain -> hostname + "." + domain + "." + namespace + DOMAIN + " ")
                 .orElse("");
+        return "127.0.0.1 localhost\n" + podIp + " " + full + hostname + "\n";
+    }
+
+    private String otherNames(Pod pod) throws IOException {
+        var namespace = pod.getMetadata().getNamespace();
         var lines = new TreeSet<String>();
         services.all().forEach(service -> lines.addAll(lines(service, namespace)));
         City.FIVE.forEach(city -> lines.add(city.hostIp() + " " + city.quorumName()));
         if (Files.exists(records)) {
             lines.addAll(Files.readAllLines(records));
         }
-        return "127.0.0.1 localhost\n" + podIp + " " + full + hostname + "\n" + String.join("\n", lines) + "\n";
+        return String.join("\n", lines) + "\n";
     }
 
     private List<String> lines(Service service, String from) {

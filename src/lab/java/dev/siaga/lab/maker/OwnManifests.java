@@ -51,7 +51,7 @@ final class OwnManifests implements Maker {
 
     @Override
     public String patroni() {
-        return "{scope: orders-db, credentialsSecret: orders-db-rest}";
+        return "{scope: orders-db, credentialsSecret: orders-db-rest, postgresSecret: orders-db-siaga}";
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param clock the member's clock as its answer's Date header has it: cut to the second
  * @param paused whether Patroni is in maintenance mode
  * @param promotable whether its tags let Patroni make it primary
+ * @param postmasterStart when PostgreSQL was started, as text: it only tells one start from the next
  */
 public record MemberStatus(
         String state,
@@ -42,7 +43,8 @@ public record MemberStatus(
         OptionalInt serverVersion,
         PatroniIdentity patroni,
         boolean promotable,
-        Optional<Instant> clock) {
+        Optional<Instant> clock,
+        Optional<String> postmasterStart) {
 
     private static final Set<String> COUNTED = Set.of("quorum", "sync");
     private static final Set<String> RECEIVING = Set.of(Replication.STREAMING, "catchup");
@@ -72,7 +74,8 @@ public record MemberStatus(
                 serverVersion,
                 patroni,
                 promotable,
-                time);
+                time,
+                postmasterStart);
     }
 
     public boolean running() {
@@ -119,6 +122,20 @@ public record MemberStatus(
         return awaited()
                 .filter(name -> Collections.frequency(receiving, name) > 1)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The names of those that have caught up, and for which PostgreSQL says that no commit waits. */
+    public Set<String> asynchronous() {
+        Set<String> awaited = awaited().collect(Collectors.toSet());
+        return followers().stream().filter(name -> !awaited.contains(name)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Whether a standby has asked for a stream since its start, which it does only after it has replayed all its own WAL.
+     * Until then Patroni reports the replayed position as received too.
+     */
+    public boolean reportsReceived() {
+        return streams() || !received.equals(replayed);
     }
 
     private Stream<String> awaited() {

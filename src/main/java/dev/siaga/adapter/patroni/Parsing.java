@@ -52,7 +52,8 @@ final class Parsing {
                 toInt(bounded(answer, "server_version", 0, Integer.MAX_VALUE)),
                 identity(answer),
                 answer.object("tags").map(Parsing::promotable).orElse(true),
-                Optional.empty());
+                Optional.empty(),
+                answer.text("postmaster_start_time"));
     }
 
     /**
@@ -93,20 +94,22 @@ final class Parsing {
 
     private static Evidence.Awaited awaited(Fields answer) {
         return new Evidence.Awaited(
-                answer.object("postgresql")
-                        .flatMap(postgresql -> postgresql.object("parameters"))
-                        .flatMap(parameters -> parameters.word("synchronous_standby_names"))
-                        .filter(names -> !names.isBlank()),
+                parameter(answer, "synchronous_standby_names").filter(names -> !names.isBlank()),
                 answer.has(ConfigPatch.RECEIPTS),
                 answer.word("synchronous_mode")
                         .filter(mode -> mode.equalsIgnoreCase("quorum") || ON.contains(mode.toLowerCase(Locale.ROOT)))
-                        .isPresent());
+                        .isPresent(),
+                parameter(answer, "synchronous_commit"));
+    }
+
+    private static Optional<String> parameter(Fields answer, String name) {
+        return answer.object("postgresql")
+                .flatMap(postgresql -> postgresql.object("parameters"))
+                .flatMap(parameters -> parameters.word(name));
     }
 
     private static Evidence.Writes writes(Fields answer) {
-        boolean closed = answer.object("postgresql")
-                .flatMap(postgresql -> postgresql.object("parameters"))
-                .flatMap(parameters -> parameters.word("default_transaction_read_only"))
+        boolean closed = parameter(answer, "default_transaction_read_only")
                 .filter(word -> ON.contains(word.toLowerCase(Locale.ROOT)))
                 .isPresent();
         boolean marked = answer.has("siaga");

@@ -86,6 +86,11 @@ public class PatroniClient {
         };
     }
 
+    /** How long a member has for its answer. */
+    public Duration timeout() {
+        return settings.readTimeout();
+    }
+
     /** The certificate that it showed last. This asks nobody. */
     public Optional<Validity> certificate(PatroniMember member) {
         return connections.shownBy(member);

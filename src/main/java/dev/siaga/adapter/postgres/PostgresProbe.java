@@ -1,5 +1,6 @@
 package dev.siaga.adapter.postgres;
 
+import dev.siaga.adapter.wire.DnsCache;
 import dev.siaga.adapter.wire.Reach;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -29,7 +30,6 @@ public class PostgresProbe {
 
     private final Reach reach;
     private final Duration patience;
-    private final NamedServers names = new NamedServers();
 
     public PostgresProbe(
             Reach reach, @ConfigProperty(name = "siaga.postgres.timeout", defaultValue = "3S") Duration patience) {
@@ -67,7 +67,7 @@ public class PostgresProbe {
      */
     public Optional<Duration> roundTrip(String host, int port, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
-        List<InetAddress> found = names.behind(host, limit.dividedBy(2));
+        List<InetAddress> found = DnsCache.SYSTEM.addresses(host, limit.dividedBy(2));
         if (found.stream().anyMatch(address -> reach.refusal(address, port).isPresent())) {
             return Optional.empty();
         }

@@ -3,7 +3,6 @@ package dev.siaga.adapter.wire;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -33,7 +32,7 @@ public final class FoundAddresses {
 
     /** Those of a name. */
     public FoundAddresses(String host, int port) {
-        this(() -> Arrays.stream(InetAddress.getAllByName(host))
+        this(() -> DnsCache.SYSTEM.required(host).stream()
                 .map(address -> new InetSocketAddress(address, port))
                 .collect(Collectors.toSet()));
     }

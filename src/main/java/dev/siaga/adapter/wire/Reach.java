@@ -90,14 +90,14 @@ public class Reach {
      * @param field what users wrote it into
      */
     public InetAddress address(String field, String host, int port) throws IOException {
-        InetAddress[] found = InetAddress.getAllByName(host);
+        List<InetAddress> found = DnsCache.SYSTEM.required(host);
         for (InetAddress address : found) {
             Optional<String> refusal = refusal(address, port);
             if (refusal.isPresent()) {
                 throw new IOException("%s: %s leads to %s, %s".formatted(field, host, literal(address), refusal.get()));
             }
         }
-        return found[0];
+        return found.getFirst();
     }
 
     /** Judges every request of a rest client, whose address users wrote into this field. */

@@ -1,7 +1,10 @@
 package dev.siaga.adapter.wire;
 
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
+import jakarta.ws.rs.client.ClientRequestContext;
+import jakarta.ws.rs.client.ClientRequestFilter;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +22,7 @@ public final class RestClients {
         Duration request = "https".equals(address.getScheme()) ? connectTimeout.plus(readTimeout) : readTimeout;
         return QuarkusRestClientBuilder.newBuilder()
                 .baseUri(address)
+                .register((ClientRequestFilter) RestClients::resolve)
                 // Comes after what a configuration of TLS says of it.
                 .httpClientOptionsCustomizer(options -> options.setSslHandshakeTimeout(handshake.toMillis())
                         .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
@@ -27,5 +31,13 @@ public final class RestClients {
                 .readTimeout(request.toMillis(), TimeUnit.MILLISECONDS)
                 .followRedirects(false)
                 .disableDefaultMapper(true);
+    }
+
+    /** The event loop that connects can't wait for DNS, so the caller's thread does. */
+    private static void resolve(ClientRequestContext request) throws UnknownHostException {
+        String host = request.getUri().getHost();
+        if (host != null) {
+            DnsCache.SYSTEM.required(host);
+        }
     }
 }

@@ -110,6 +110,11 @@ public record CityClusterSpec(
                     "Name of a Secret in the same namespace whose key ca.crt holds the certificate authority of Patroni's REST interface. Where Patroni asks for a client certificate (verify_client), the keys tls.crt and tls.key beside it hold Siaga's.")
             String caSecret,
 
+            @Size(min = 1, max = 253)
+            @JsonPropertyDescription(
+                    "Name of a Secret in the same namespace with the keys username and password of a PostgreSQL role that may log in, and optionally dbname (default: postgres). With it Siaga reads the primary's effective synchronous_commit and synchronous_standby_names. The role needs no privilege. Left out: Siaga verifies synchronous replication only by the standbys' sync_state and by Patroni's dynamic configuration.")
+            String postgresSecret,
+
             @Default("[\"data\", \"pgdata\"]")
             @Size(min = 1, max = 8)
             @JsonPropertyDescription(

@@ -119,7 +119,7 @@ public record FailoverPolicySpec(
         PatroniTiming patroni,
 
         @Default("{}") @JsonPropertyDescription("When the old primary counts as certainly fenced.")
-        Fence fence,
+        PolicyFence fence,
 
         @Default("30s")
         @Size(min = 2, max = 16)
@@ -248,19 +248,6 @@ public record FailoverPolicySpec(
             @Pattern(FailoverPolicySpec.DURATION)
             @JsonPropertyDescription("Patroni's retry_timeout.")
             String retryTimeout) {}
-
-    /** What a survivor waits for, after the holder's key is gone, before it may promote. */
-    public record Fence(
-            @Default("false")
-            @JsonPropertyDescription(
-                    "True when every Patroni member runs with a required watchdog: the wait is then Patroni's ttl, within which a frozen node is reset. False: the longer of loop_wait and retry_timeout, plus 2 * retry_timeout + stopMargin, within which a running Patroni stops.")
-            Boolean watchdogRequired,
-
-            @Default("2s")
-            @Size(min = 2, max = 16)
-            @Pattern(FailoverPolicySpec.DURATION)
-            @JsonPropertyDescription("What an immediate stop of PostgreSQL may take.")
-            String stopMargin) {}
 
     /** No two members of one Patroni cluster may fail together. */
     public record Placement(

@@ -35,6 +35,7 @@ public final class Doctor {
                                 .judged("Patroni's settings", settings -> PatroniChecks.settings(settings, facts)),
                         facts.members().judged("members", members -> PatroniChecks.members(members)),
                         NameChecks.of(facts, others),
+                        DatabaseChecks.of(facts),
                         facts.members()
                                 .judged(
                                         "placement",
@@ -131,6 +132,9 @@ public final class Doctor {
                 "Replicating", "replication"));
         if (facts.commitsWait()) {
             asked.put("Synchronous", "commits that wait");
+        }
+        if (facts.conditions().containsKey("DnsHealthy")) {
+            asked.put("DnsHealthy", "DNS");
         }
         List<Finding> findings = new ArrayList<>();
         asked.forEach((type, check) -> {

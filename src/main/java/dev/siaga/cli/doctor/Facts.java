@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Everything that is judged of one city of an estate. {@code timing} is the policy's; {@code commitsWait}: until other cities have them. {@code slots} are those that this city has to keep, by the city that
+ * Everything that is judged of one city of an estate. {@code timing} is the policy's; {@code commitsWait}: until other cities have them. {@code logsIn}: the CityCluster names a login for PostgreSQL. {@code slots} are those that this city has to keep, by the city that
  * each is for. {@code conditions} are those of the policy and of the own city's CityCluster, by their types; {@code systems} PostgreSQL's system identifiers
  * by city, as far as they are known. {@code succession} is
  * who would come after the present primary. {@code unlabelled}: the command for each Secret that doesn't say yet what it is for. {@code renewal} is how long the operator takes to turn an answer of the quorum into a permit.
@@ -20,6 +20,7 @@ public record Facts(
         String city,
         Timing timing,
         boolean commitsWait,
+        boolean logsIn,
         Owner owner,
         Known<Operator> operator,
         Known<Rights> rights,
@@ -108,8 +109,14 @@ public record Facts(
             boolean logsHints,
             Slots slots) {}
 
-    /** One Pod of the city's Patroni cluster. {@code apart}: its affinity forbids another one at its place. */
-    public record Member(String name, Optional<String> version, Optional<String> place, boolean apart, boolean ready) {}
+    /** One Pod of the city's Patroni cluster. {@code apart}: its affinity forbids another one at its place. {@code groupWritable}: the kubelet makes its data folder writable for the group at each start, and nothing in the Pod undoes that. */
+    public record Member(
+            String name,
+            Optional<String> version,
+            Optional<String> place,
+            boolean apart,
+            boolean ready,
+            boolean groupWritable) {}
 
     /** A Secret that the CityCluster names, which of the keys it must have are missing, and whether the operator may read it. */
     public record Credentials(String secret, Known<Optional<List<String>>> missing, Known<Boolean> granted) {}

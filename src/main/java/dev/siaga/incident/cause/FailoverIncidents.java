@@ -167,9 +167,7 @@ public class FailoverIncidents {
     }
 
     private static String whose(Move move) {
-        return move.keptAcknowledged()
-                ? " (writes that nobody was told of, or of sessions that chose not to wait for other cities)"
-                : "";
+        return move.synchronous() ? " (acknowledged only if their commits did not wait for other cities)" : "";
     }
 
     private static String committed(Move move) {
@@ -194,8 +192,9 @@ public class FailoverIncidents {
     }
 
     private static String lost(Move move) {
-        if (move.keptAcknowledged()) {
-            return "no acknowledged write was lost";
+        if (move.synchronous() && !move.reported()) {
+            return "what was lost isn't known until %s is back: no acknowledged write, if commits waited for other cities until the end"
+                    .formatted(from(move));
         }
         return switch (move.loss()) {
             case Loss.Known(long bytes) -> "%d bytes were lost".formatted(bytes);

@@ -36,6 +36,8 @@ final class Abstention {
                 .filter(s.starts().broken()::contains)
                 .map(primary ->
                         primary + " has a broken database, and the cause may stop this city's other members too")
+                .or(() -> Optional.of("this city's database has less WAL than it had before")
+                        .filter(_ -> OlderData.here(s, q, last)))
                 .or(() -> Optional.of("this city's API server is too slow, or its Patroni promotes no member")
                         .filter(_ -> balked(s, q)));
     }
@@ -59,6 +61,6 @@ final class Abstention {
     private static boolean othersGoOn(Snapshot s, Reachable q, EpochRecord last) {
         return !s.estate().paused()
                 && !s.estate().dryRun()
-                && Answers.of(s, q, last).without(s.self()).best().isPresent();
+                && Answers.of(s, q, last).without(s.self()).successor().isPresent();
     }
 }

@@ -55,6 +55,14 @@ record Answers(Estate estate, EpochRecord last, List<Beacon> told) {
                 .or(() -> enough.stream().findFirst());
     }
 
+    /**
+     * The same, if it has reached the recovery point. One that hasn't may lack acknowledged writes after all: while no
+     * standby streams, Patroni doesn't show whether commits still wait.
+     */
+    Optional<Beacon> successor() {
+        return best().filter(city -> city.position().compareTo(last.floor()) >= 0);
+    }
+
     private Answers only(Predicate<Beacon> which) {
         return new Answers(estate, last, told.stream().filter(which).toList());
     }

@@ -47,14 +47,10 @@ public final class AtRest {
                         && ledBy(s.evidence().members(), Member.Role.STANDBY_LEADER);
     }
 
-    /** The cities that they wait for may be at a replica, and only that one can tell of such a {@link Detour}. */
+    /** The cities that they wait for may be at a replica, and only that one can tell of such a {@link Detour}. Or commits have stopped waiting. */
     private static boolean commitsStall(Snapshot s, EpochRecord last) {
         int needed = Receipts.needed(s.estate().cities().size());
-        return last.receipts().waits()
-                && s.evidence()
-                        .running(Member.Role.PRIMARY)
-                        .filter(primary -> primary.followers().counted().size() < needed)
-                        .isPresent();
+        return last.receipts().waits() && s.streams().counted().size() < needed;
     }
 
     /** Long before its end. */

@@ -57,7 +57,26 @@ public final class CityReport {
 
     /** The seal of a city's beacon: a new one, or else the one that still stands. None where the city abstains. */
     public static Optional<Seal> says(Snapshot s, Beacon told, Optional<Seal> stands) {
-        return seal(s, told).or(() -> stands).filter(_ -> Abstention.why(s).isEmpty());
+        return seal(s, told)
+                .or(() -> stands)
+                .filter(_ -> Abstention.why(s).isEmpty())
+                .filter(_ -> !(s.quorum() instanceof Quorum.Reachable q
+                        && q.epoch().filter(last -> replays(s, last)).isPresent()));
+    }
+
+    /**
+     * Whether the member that a standby city would promote may have received more than it reports. An old primary
+     * replays all its WAL before it answers.
+     */
+    static boolean replays(Snapshot s, EpochRecord last) {
+        return last.receipts().waits()
+                && !last.city().equals(s.self())
+                && s.evidence().standsBy()
+                && s.evidence()
+                        .designated()
+                        .map(Member::name)
+                        .filter(s.starts().replaying()::contains)
+                        .isPresent();
     }
 
     /** What a city has once it receives nothing more from the holder that is suspected; empty while it may. */
@@ -75,7 +94,9 @@ public final class CityReport {
                                         last.epoch(),
                                         last.receipts().suspicions(),
                                         with(leader, s.evidence()),
-                                        last.city().equals(s.self()) && whole(s, last, leader))))
+                                        last.city().equals(s.self())
+                                                && whole(s, last, leader)
+                                                && !OlderData.here(s, q, last))))
                 : Optional.empty();
     }
 

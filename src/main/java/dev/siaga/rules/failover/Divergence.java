@@ -29,13 +29,13 @@ public record Divergence(long timeline, Lsn left, Lsn shown, Lsn end, Optional<I
     }
 
     /**
-     * The same, when somebody has read in the log of a member where it ended. An end before the fork proves nothing: it may be what was read when the member
-     * was started the time before.
+     * The same, when somebody has read in the old primary's WAL where it ended. An end at the fork says that nothing was
+     * lost. An end before the fork proves nothing: it was read at an earlier start.
      */
     public Divergence ended(long on, Lsn at) {
         boolean better = !exact()
                 && on == timeline
-                && at.compareTo(left) > 0
+                && at.compareTo(left) >= 0
                 && at.compareTo(end) <= 0
                 && atLeast() <= at.aheadOf(left);
         return better ? new Divergence(timeline, left, at, at, lastCommit) : this;

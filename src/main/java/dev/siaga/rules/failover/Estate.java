@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  * One FailoverPolicy with its CityClusters, parsed: an odd number of cities from three on, in policy order. {@code upstreams} says where
  * each city is streamed from. {@code recoveryPointBytes} bounds the loss in bytes of log, beside the recovery point in time.
  * {@code nearest} are the cities to which this city's users, and primacy when its services are down, go first.
+ * {@code alwaysWaitForFence}: a synchronous failover waits for the fence too.
  */
 public record Estate(
         List<City> cities,
@@ -25,7 +26,8 @@ public record Estate(
         Map<City, Upstream> upstreams,
         OnServicesDown onServicesDown,
         List<City> nearest,
-        Commits commits) {
+        Commits commits,
+        boolean alwaysWaitForFence) {
 
     /** For whom a commit waits before it is acknowledged. */
     public enum Commits {

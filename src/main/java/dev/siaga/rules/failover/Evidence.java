@@ -3,6 +3,7 @@ package dev.siaga.rules.failover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -96,7 +97,7 @@ public sealed interface Evidence {
                     oldestPatroni,
                     writes,
                     scripts,
-                    new Awaited(awaited.names(), awaited.ours(), true));
+                    new Awaited(awaited.names(), awaited.ours(), true, awaited.synchronousCommit()));
         }
 
         /** Whether Siaga's note that it closed writes stands in the configuration. */
@@ -116,9 +117,17 @@ public sealed interface Evidence {
      * @param names PostgreSQL's {@code synchronous_standby_names}
      * @param ours whether Siaga wrote them
      * @param byPatroni Patroni's own synchronous mode, or the maker of this cluster, writes other names over these
+     * @param synchronousCommit PostgreSQL's {@code synchronous_commit}, if the configuration sets it
      */
-    record Awaited(Optional<String> names, boolean ours, boolean byPatroni) {
-        public static final Awaited NOBODY = new Awaited(Optional.empty(), false, false);
+    record Awaited(Optional<String> names, boolean ours, boolean byPatroni, Optional<String> synchronousCommit) {
+        public static final Awaited NOBODY = new Awaited(Optional.empty(), false, false, Optional.empty());
+
+        /** Whether names that Siaga wrote hold this one. PostgreSQL ignores the case. */
+        public boolean lists(String member) {
+            String quoted = '"' + member.toLowerCase(Locale.ROOT) + '"';
+            return names.filter(all -> all.toLowerCase(Locale.ROOT).contains(quoted))
+                    .isPresent();
+        }
     }
 
     /** Whether the configuration lets a primary accept writes, and whose doing it is. */

@@ -122,9 +122,11 @@ public final class FailoverDecider {
 
     private static FailoverDecision serving(Snapshot s, Reachable q, Holder h, Evidence.Observed seen) {
         Optional<EpochRecord> record = q.epoch().filter(e -> e.epoch() == h.epoch());
-        Optional<FailoverDecision> substituted = record.flatMap(r -> OtherDatabase.toStepDown(s, r));
-        if (substituted.isPresent()) {
-            return substituted.get();
+        Optional<FailoverDecision> urgent = record.flatMap(r -> OtherDatabase.toStepDown(s, r)
+                .or(() -> OlderData.toStepDown(s, r))
+                .or(() -> CommitsNotWaiting.toRecord(s, q, r)));
+        if (urgent.isPresent()) {
+            return urgent.get();
         }
         Optional<EpochRecord.Handover> move = move(q, h);
         if (move.isPresent()) {

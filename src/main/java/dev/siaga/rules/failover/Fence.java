@@ -87,7 +87,7 @@ public final class Fence {
         boolean late = lookedAfter(end.plus(grace.dividedBy(2)), evidence);
         boolean over = lookedAfter(end.plus(grace), evidence);
         return evidence.members().stream()
-                .filter(m -> m.promoting() || late && silent(m, harmless) || over && m.seenUp())
+                .filter(m -> m.promoting() || late && silent(m, harmless) && !m.missedInStall() || over && m.seenUp())
                 .map(Member::name)
                 .toList();
     }

@@ -58,7 +58,7 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
                 .collect(Collectors.toSet());
         boolean sealed = Sealing.couldBeCertain(s.estate(), last, answering);
         boolean awaited = s.estate().commits().synchronous() && answering.size() < living.size();
-        Duration within = sealed
+        Duration within = sealed && !s.estate().alwaysWaitForFence()
                 ? Sealing.patience(s.estate().timing()).plus(TAKE_OVER)
                 : s.estate().timing().lease().plus(awaited ? Doubt.patience(s, last) : last.fenceGrace());
         living.replaceAll((_, said) -> answered(said, last));

@@ -26,7 +26,7 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
      * True right after the first checkpoint of a segment. A PostgreSQL that is closed after a crash, or archives its log when it stops, leaves the rest
      * of the segment before empty: nobody can tell from this position where in there the last transaction ended.
      */
-    boolean opensSegment() {
+    public boolean opensSegment() {
         return bytes >= SEGMENT && bytes % SEGMENT < CHECKPOINT;
     }
 

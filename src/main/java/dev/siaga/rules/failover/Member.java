@@ -172,9 +172,13 @@ public sealed interface Member {
 
     /**
      * Its container should run, but Patroni doesn't answer: it may be frozen, and go on where it stopped. {@code notBefore}: what runs
-     * there was started no earlier.
+     * there was started no earlier. {@code operatorStalled}: the operator itself stalled while it waited, so the member may have answered.
      */
-    record Silent(String name, String why, Instant notBefore) implements Member {
+    record Silent(String name, String why, Instant notBefore, boolean operatorStalled) implements Member {
+        public Silent(String name, String why, Instant notBefore) {
+            this(name, why, notBefore, false);
+        }
+
         public Silent(String name, String why) {
             this(name, why, Instant.EPOCH);
         }
@@ -203,6 +207,11 @@ public sealed interface Member {
     /** Whether its database has crashed, doesn't start or refuses Patroni's sessions. A full disk does any of these. */
     default boolean broken() {
         return this instanceof Stopped s && Stopped.BROKEN.contains(s.state());
+    }
+
+    /** Whether nothing is known of it only because the operator stalled. That is no evidence against it. */
+    default boolean missedInStall() {
+        return this instanceof Silent s && s.operatorStalled();
     }
 
     default boolean promoting() {

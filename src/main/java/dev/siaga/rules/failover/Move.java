@@ -51,9 +51,9 @@ public record Move(
         return from.filter(city -> !city.equals(to)).isPresent() && !planned();
     }
 
-    /** Whether every write that was acknowledged is there. */
-    public boolean keptAcknowledged() {
-        return Reason.keptAcknowledged(reason);
+    /** Whether it relied on synchronous commits. */
+    public boolean synchronous() {
+        return Reason.synchronousFailover(reason);
     }
 
     /** The bytes of log that only the old primary had, by its own report. */

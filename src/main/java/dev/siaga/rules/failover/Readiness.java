@@ -72,6 +72,10 @@ public record Readiness(SiagaLevel level, List<String> reasons) {
                                 how instanceof Synchrony.TooFew
                                         ? "commits wait: too few other cities receive them"
                                         : "a failover may lose the last writes: too few other cities receive them"));
+        q.epoch()
+                .flatMap(last -> last.receipts().notWaiting())
+                .filter(_ -> s.estate().commits().synchronous())
+                .ifPresent(_ -> two.add("commits don't wait for other cities: a failover may lose the last writes"));
         succession(s, q, two, three);
     }
 

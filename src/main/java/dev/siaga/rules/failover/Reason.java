@@ -26,6 +26,7 @@ public enum Reason {
     GUARD_KEPT(Event.NORMAL, Holding.STILL, Standstill.NOTHING),
     GUARD_REPAIRED(Event.NORMAL, Holding.STILL, Standstill.NOTHING),
     COMMITS_AWAITED(Event.NORMAL, Holding.STILL, Standstill.NOTHING),
+    COMMITS_NOT_WAITING(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     HOLDER_LOST(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     HOLDER_SEALED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     HOLDER_SUSPECTED(Event.WARNING, Holding.YIELDING, Standstill.NOTHING),
@@ -33,6 +34,7 @@ public enum Reason {
     NO_CANDIDATE(Event.WARNING, Holding.CHOOSING, Standstill.WRITES),
     NO_DATA(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     NO_SUCCESSOR(Event.WARNING, Holding.DATABASE, Standstill.WRITES),
+    OLDER_DATA(Event.WARNING, Holding.STILL, Standstill.NOTHING),
     OTHER_DATABASE(Event.WARNING, Holding.STILL, Standstill.GUARD),
     PAUSED(Event.WARNING, Holding.PAUSED, Standstill.WRITES),
     PERMIT_ENDED(Event.WARNING, Holding.STILL, Standstill.NOTHING),
@@ -95,10 +97,10 @@ public enum Reason {
     }
 
     /**
-     * Whether a change of holder for the reason with this word kept every write that was acknowledged: other cities had them all, and made the old primary
-     * harmless first. What it alone had are writes that nobody was told of, or of sessions that chose not to wait.
+     * Whether a failover with this reason relied on synchronous commits. It lost no acknowledged write if they waited
+     * until the end. Nobody can know that: only the old primary's WAL can show that nothing was lost.
      */
-    public static boolean keptAcknowledged(String word) {
+    public static boolean synchronousFailover(String word) {
         return HOLDER_SEALED.word.equals(word);
     }
 

@@ -17,12 +17,18 @@ import java.util.TreeSet;
  *     none is out: commits don't wait for it, and all that it may have had alone is elsewhere too. In the holder's city it is the one member that may be primary
  * @param suspicions how often somebody has suspected the holder in this epoch
  * @param suspected whether somebody does: the holder takes that back with its next renewal, unless another city has won before
+ * @param notWaiting why PostgreSQL was seen not to make commits wait; it stands until they are proved to wait again
  */
-public record Receipts(boolean waits, Map<City, Set<String>> members, int suspicions, boolean suspected) {
+public record Receipts(
+        boolean waits, Map<City, Set<String>> members, int suspicions, boolean suspected, Optional<String> notWaiting) {
     public static final Receipts NONE = new Receipts(false, Map.of(), 0, false);
 
     public Receipts {
         members = Map.copyOf(members);
+    }
+
+    public Receipts(boolean waits, Map<City, Set<String>> members, int suspicions, boolean suspected) {
+        this(waits, members, suspicions, suspected, Optional.empty());
     }
 
     /** Of an epoch that begins with this member, and goes on with what was waited for; what the other cities have is yet to be proved. */
@@ -58,7 +64,7 @@ public record Receipts(boolean waits, Map<City, Set<String>> members, int suspic
     Receipts with(City city, Set<String> its) {
         Map<City, Set<String>> all = new HashMap<>(members);
         all.put(city, Set.copyOf(its));
-        return new Receipts(waits, all, suspicions, suspected);
+        return new Receipts(waits, all, suspicions, suspected, notWaiting);
     }
 
     Receipts wider(City city, String member) {
@@ -68,7 +74,7 @@ public record Receipts(boolean waits, Map<City, Set<String>> members, int suspic
     }
 
     Receipts waiting(boolean now) {
-        return new Receipts(now, members, suspicions, suspected);
+        return new Receipts(now, members, suspicions, suspected, notWaiting.filter(_ -> !now));
     }
 
     /** Nothing is proved any more; what was suspected stays counted, for a seal answers one suspicion only. */
@@ -76,13 +82,20 @@ public record Receipts(boolean waits, Map<City, Set<String>> members, int suspic
         return new Receipts(false, Map.of(), suspicions, suspected);
     }
 
+    /** Commits don't wait, so nothing is proved of other cities. The same member stays the only one that may be primary. */
+    Receipts withdrawn(City holder, String why) {
+        Map<City, Set<String>> own =
+                leader(holder).map(member -> Map.of(holder, Set.of(member))).orElse(Map.of());
+        return new Receipts(false, own, suspicions, suspected, Optional.of(why));
+    }
+
     Receipts suspect() {
-        return new Receipts(waits, members, suspicions + 1, true);
+        return new Receipts(waits, members, suspicions + 1, true, notWaiting);
     }
 
     /** The holder is heard of. */
     public Receipts heard() {
-        return suspected ? new Receipts(waits, members, suspicions, false) : this;
+        return suspected ? new Receipts(waits, members, suspicions, false, notWaiting) : this;
     }
 
     boolean out(City city) {

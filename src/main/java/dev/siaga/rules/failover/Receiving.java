@@ -27,15 +27,8 @@ final class Receiving {
         if (awaited.isEmpty() || primary.isEmpty() || s.unsound().isPresent() && wanted(s, q)) {
             return Optional.empty();
         }
-        if (!wanted(s, q) || awaited.get().byPatroni()) {
-            return now.waits() || !now.members().isEmpty()
-                    ? write(
-                            record,
-                            now.forgotten(),
-                            now.waits()
-                                    ? "a failover doesn't count on other cities' receipts any more"
-                                    : "any member may be primary here")
-                    : startsSoon(s) && heeded(s, awaited.get()) ? Optional.empty() : released(awaited.get());
+        if (!wanted(s, q, awaited.get())) {
+            return unwanted(s, q, record, awaited.get());
         }
         String leader = primary.get().name();
         if (now.leader(s.self()).filter(leader::equals).isEmpty()) {
@@ -46,6 +39,33 @@ final class Receiving {
             return Optional.empty(); // the next renewal of the permit says so
         }
         return grown(s, q, record).or(() -> named(s, q, now, awaited.get())).or(() -> proved(s, q, record));
+    }
+
+    /** First the record says that no failover may count on commits. Only then may they stop waiting. */
+    private static Optional<FailoverDecision> unwanted(
+            Snapshot s, Reachable q, EpochRecord record, Evidence.Awaited awaited) {
+        Receipts now = record.receipts();
+        if (now.waits() && s.estate().commits() == Estate.Commits.WAIT) {
+            return Optional.of(
+                    CommitsNotWaiting.decision(record, now.forgotten(), "the condition Synchronous says why"));
+        }
+        if (!now.equals(now.forgotten())) {
+            return write(
+                    record,
+                    now.forgotten(),
+                    now.waits()
+                            ? "a failover doesn't count on other cities' receipts any more"
+                            : "any member may be primary here");
+        }
+        if (keepsWaiting(s, awaited)) {
+            return named(s, q, now, awaited);
+        }
+        return startsSoon(s) && heeded(s, awaited) ? Optional.empty() : released(awaited);
+    }
+
+    /** With {@code onReplicasLost: Wait} commits go on waiting, also while no failover can count on that. */
+    private static boolean keepsWaiting(Snapshot s, Evidence.Awaited awaited) {
+        return s.estate().commits() == Estate.Commits.WAIT && !awaited.byPatroni();
     }
 
     /** Who is to be counted from now on is written down before. */
@@ -74,7 +94,8 @@ final class Receiving {
                 .settings()
                 .map(Evidence.Settings::awaited)
                 .filter(awaited -> awaited.names().isEmpty() || !startsSoon(s))
-                .flatMap(awaited -> s.estate().commits().synchronous() && apart(s, q) && !awaited.byPatroni()
+                .flatMap(awaited -> keepsWaiting(s, awaited)
+                                || s.estate().commits().synchronous() && apart(s, q) && !awaited.byPatroni()
                         ? named(s, q, Receipts.NONE, awaited).filter(_ -> !moving || !awaited.ours())
                         : released(awaited));
     }
@@ -88,11 +109,13 @@ final class Receiving {
     private static boolean heeded(Snapshot s, Evidence.Awaited awaited) {
         return s.evidence()
                 .running(Member.Role.PRIMARY)
-                .filter(primary -> primary.followers().caughtUp().stream()
-                        .anyMatch(name -> awaited.names()
-                                .filter(all -> all.contains('"' + name + '"'))
-                                .isPresent()))
+                .filter(primary -> primary.followers().caughtUp().stream().anyMatch(awaited::lists))
                 .isPresent();
+    }
+
+    /** Whether a failover is to count on the commits. */
+    static boolean wanted(Snapshot s, Reachable q, Evidence.Awaited awaited) {
+        return wanted(s, q) && !awaited.byPatroni();
     }
 
     private static boolean wanted(Snapshot s, Reachable q) {
@@ -123,6 +146,9 @@ final class Receiving {
         List<String> all = others(s)
                 .filter(city -> !now.out(city))
                 .flatMap(city -> named(q, now, city).stream())
+                // A member of this city would acknowledge commits under such a name.
+                .filter(name ->
+                        s.evidence().members().stream().map(Member::name).noneMatch(name::equals))
                 .distinct()
                 .toList();
         List<String> there = all.stream()

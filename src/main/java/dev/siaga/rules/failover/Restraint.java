@@ -15,6 +15,9 @@ final class Restraint {
     private Restraint() {}
 
     static FailoverDecision hold(Snapshot s, FailoverDecision decision) {
+        if (decision.reason() == Reason.COMMITS_NOT_WAITING) {
+            return decision; // another city would rely on a record that is false
+        }
         if (decision instanceof CloseWrites close
                 && (s.estate().dryRun() || s.estate().paused())) {
             Reason why = s.estate().dryRun() ? Reason.DRY_RUN : Reason.PAUSED;
@@ -40,6 +43,7 @@ final class Restraint {
                 (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.HOLDER_SEALED) && another;
             case StepDown stepDown ->
                 stepDown.reason() == Reason.OTHER_DATABASE
+                        || stepDown.reason() == Reason.OLDER_DATA
                         || stepDown.reason() == Reason.DATABASE_DOWN && !namedInVain(s);
             case Demote demote ->
                 s.quorum() instanceof Quorum.Reachable q

@@ -137,6 +137,10 @@ final class Sealing {
             return abstains.map(
                     why -> said ? new TellSeal(last.epoch(), Reason.YIELDING, why) : new Hold(Reason.YIELDING, why));
         }
+        if (CityReport.replays(s, last)) {
+            return Optional.of(
+                    hold(last, "this city's database may still replay its own WAL, so it can't say yet what it has"));
+        }
         if (!said) {
             return Optional.of(new TellSeal(
                     last.epoch(),
@@ -157,14 +161,22 @@ final class Sealing {
         EpochRecord last = told.last();
         List<City> awaited = Doubt.unanswered(s, q, told);
         if (told.certain() && (awaited.isEmpty() || !Abstention.letsOthersSpeak(s, q, last))) {
-            return choose(s, last, told, stopped);
+            if (told.best().isPresent() && told.successor().isEmpty()) {
+                return untilFenced(
+                        q, last, "no city has reached the recovery point, so the failover waits for the fence");
+            }
+            return s.estate().alwaysWaitForFence() && !stopped
+                    ? untilFenced(q, last, "the policy has every failover wait for the fence")
+                    : choose(s, last, told, stopped);
         }
-        if (!stopped) {
-            return q.holder().isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(hold(last, "waiting for other cities to say the same"));
-        }
-        return Doubt.decide(s, q, told, awaited);
+        return stopped
+                ? Doubt.decide(s, q, told, awaited)
+                : untilFenced(q, last, "waiting for other cities to say the same");
+    }
+
+    /** Once the holder's key is gone, {@link Succession} waits for the fence. */
+    private static Optional<FailoverDecision> untilFenced(Reachable q, EpochRecord last, String why) {
+        return q.holder().map(_ -> hold(last, why));
     }
 
     /** Whether these cities have each write that was acknowledged, once all of them have sealed themselves off. */

@@ -7,14 +7,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a replica knows, from more than one look, of members that Patroni can't start.
+ * What a replica knows, from more than one look, of members that Patroni can't start, or has started again.
  *
  * @param turnedAt when this replica saw its city come to the permit's epoch; empty if that was before its time
  * @param failing those whose last start has failed, and that weren't cloned again for that in this epoch
  * @param broken those that haven't run since they were seen broken, with or without a leader, also while they try again
+ * @param replaying the standbys that may not have replayed all the WAL that they received before their start
+ * @param olderData the member that has shown less WAL in this epoch than it had reported as primary
  */
-public record Starts(Optional<Instant> turnedAt, List<Failing> failing, Set<String> broken) {
-    public static final Starts UNKNOWN = new Starts(Optional.empty(), List.of(), Set.of());
+public record Starts(
+        Optional<Instant> turnedAt,
+        List<Failing> failing,
+        Set<String> broken,
+        Set<String> replaying,
+        Optional<String> olderData) {
+    public static final Starts UNKNOWN = new Starts(Optional.empty(), List.of(), Set.of(), Set.of(), Optional.empty());
 
     /**
      * @param time how long its starts have failed although its city had a leader to follow
@@ -25,5 +32,6 @@ public record Starts(Optional<Instant> turnedAt, List<Failing> failing, Set<Stri
     public Starts {
         failing = List.copyOf(failing);
         broken = Set.copyOf(broken);
+        replaying = Set.copyOf(replaying);
     }
 }

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param deaf the member of a city that stands by which certainly receives nothing any more, and leads there
  * @param detours who streams from a replica of a city that runs the primary
  * @param stalls the members of this city that receive no WAL
+ * @param notWaiting why the primary's commits don't wait as Patroni's configuration says, with the remedy
  */
 public record Streams(
         Map<String, Lsn> counted,
@@ -28,7 +29,8 @@ public record Streams(
         Optional<Duration> holderLost,
         Optional<String> deaf,
         List<Detour> detours,
-        List<Stall> stalls) {
+        List<Stall> stalls,
+        Optional<String> notWaiting) {
     /** Who hasn't streamed for longer is away. */
     public static final Duration LATELY = Duration.ofSeconds(10);
 
@@ -41,7 +43,8 @@ public record Streams(
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
 
     public Streams {
         counted = Map.copyOf(counted);

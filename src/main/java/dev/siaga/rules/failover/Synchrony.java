@@ -33,6 +33,9 @@ public sealed interface Synchrony {
     /** This maker of a city's Patroni takes the names out again. */
     record Undone(City city, String maker) implements Synchrony {}
 
+    /** PostgreSQL shows that commits don't wait as configured. */
+    record NotWaiting(String why) implements Synchrony {}
+
     /** Patroni's own synchronous mode writes names of its own. */
     record Patronis() implements Synchrony {}
 

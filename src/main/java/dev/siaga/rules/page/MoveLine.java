@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 /**
  * One change of the primary city, with what was measured of it; empty is what isn't known yet.
  *
- * @param keptAcknowledged whether every write that was acknowledged is there
+ * @param noLossExpected whether it relied on synchronous commits, and the old primary hasn't reported yet
  * @param lostWithin while it isn't known what was lost: nothing older than what was written in the last so much time
  * @param marks when its stages changed, as far as this operator saw it
  */
@@ -22,7 +22,7 @@ public record MoveLine(
         Instant startedAt,
         Optional<Instant> completedAt,
         OptionalDouble outageSeconds,
-        boolean keptAcknowledged,
+        boolean noLossExpected,
         OptionalLong lostBytes,
         Optional<Duration> lostWithin,
         CourseLeg.Marks marks) {

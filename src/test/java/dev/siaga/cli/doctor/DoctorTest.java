@@ -74,7 +74,7 @@ class DoctorTest extends ExaminedCity {
                 mistake(
                         "anti-affinity",
                         d -> d.members = Known.seen(List.of(
-                                new Facts.Member("db-0", Optional.of("4.1.5"), Optional.of("a"), false, true)))),
+                                new Facts.Member("db-0", Optional.of("4.1.5"), Optional.of("a"), false, true, false)))),
                 mistake("disruption budget", d -> d.budget = Known.seen(new Facts.Budget(List.of()))),
                 mistake("disruption budget", d -> d.budget = Known.seen(new Facts.Budget(List.of("one", "two")))),
                 mistake("Secret rest", d -> d.missingKeys = Optional.empty()),

@@ -49,6 +49,7 @@ abstract class ExaminedCity {
     Known<Facts.Renewal> renewal = Known.seen(new Facts.Renewal(100, Duration.ofMillis(40)));
     Facts.Commits commits = commits();
     boolean commitsWait;
+    boolean logsIn = true;
     List<Facts> others = List.of();
 
     ExaminedCity() {
@@ -65,6 +66,7 @@ abstract class ExaminedCity {
                 city,
                 TIMING,
                 commitsWait,
+                logsIn,
                 owner,
                 operator,
                 rights,
@@ -114,7 +116,7 @@ abstract class ExaminedCity {
     }
 
     static Facts.Member member(String name, String version, String place) {
-        return new Facts.Member(name, Optional.of(version), Optional.of(place), true, true);
+        return new Facts.Member(name, Optional.of(version), Optional.of(place), true, true, false);
     }
 
     static Facts.Settings slotted(Set<String> everywhere, boolean bounded) {

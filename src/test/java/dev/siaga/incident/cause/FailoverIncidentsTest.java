@@ -38,7 +38,7 @@ class FailoverIncidentsTest {
     }
 
     @Test
-    void one_whose_commits_had_waited_for_other_cities_lost_no_acknowledged_write() {
+    void a_synchronous_failover_reports_the_bytes_that_only_the_old_primary_had() {
         Move move = move(
                 Optional.of(new City("jakarta")),
                 "HolderSealed",
@@ -50,12 +50,12 @@ class FailoverIncidentsTest {
         String summary =
                 cause("bandung", move, NOON.plusSeconds(60)).orElseThrow().summary();
 
-        assertTrue(summary.contains("; no acknowledged write was lost; epoch 5"), summary);
+        assertTrue(summary.contains("; 512 bytes were lost; epoch 5"), summary);
         assertTrue(
                 observation("bandung", move)
                         .orElseThrow()
                         .startsWith(
-                                "jakarta came back with 512 bytes of log that it alone had (writes that nobody was told of, or of sessions that chose not to wait for other cities); they"));
+                                "jakarta came back with 512 bytes of log that it alone had (acknowledged only if their commits did not wait for other cities); they"));
     }
 
     @Test

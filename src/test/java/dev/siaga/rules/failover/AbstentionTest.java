@@ -110,13 +110,13 @@ class AbstentionTest {
         Member primary = new Member.Stopped("member-0", "stopped", Optional.of(Member.Role.REPLICA));
         return new Evidence.Observed(
                 Given.NOW,
-                List.of(primary, Given.readOnly().members().getLast()),
+                List.of(primary, Members.member("member-1", Member.Role.REPLICA, 1200, true)),
                 Given.readOnly().settings(),
                 Duration.ofSeconds(10));
     }
 
     private static Starts failed(String member) {
-        return new Starts(Optional.empty(), List.of(), Set.of(member));
+        return new Starts(Optional.empty(), List.of(), Set.of(member), Set.of(), Optional.empty());
     }
 
     private static Snapshot snapshot(Given given, Starts starts) {

@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,16 +31,26 @@ class AtRestTest {
 
     @Test
     void where_commits_wait_it_rests_only_while_another_city_receives_them() {
-        assertTrue(rests(waiting(Set.of("bandung-0"))));
-        assertFalse(rests(waiting(Set.of())));
+        assertTrue(AtRest.holds(counting(Map.of("bandung-0", new Lsn(1000)))));
+        assertFalse(AtRest.holds(counting(Map.of())));
     }
 
-    private static Given waiting(Set<String> receivers) {
-        var primary = Members.feeding("member-0", Member.Role.PRIMARY, new Followers(receivers, receivers, Set.of()));
-        return Given.in(JAKARTA)
-                .record(SynchronousGiven.record(SynchronousGiven.PROVED))
-                .evidence(new Evidence.Observed(
-                        NOW, List.of(primary), Given.primary().settings(), Duration.ZERO));
+    private static Snapshot counting(Map<String, Lsn> receivers) {
+        var streams = new Streams(
+                receivers,
+                Duration.ZERO,
+                receivers.keySet(),
+                Optional.empty(),
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
+        return SynchronousGiven.snapshot(
+                Given.in(JAKARTA).record(SynchronousGiven.record(SynchronousGiven.PROVED)),
+                streams,
+                Estate.Commits.WAIT);
     }
 
     static Stream<Arguments> unrest() {

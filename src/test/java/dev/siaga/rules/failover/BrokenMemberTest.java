@@ -109,7 +109,12 @@ class BrokenMemberTest {
     }
 
     private static Starts starts(Optional<Instant> turnedAt, Duration failing, Optional<Instant> ranAt) {
-        return new Starts(turnedAt, List.of(new Starts.Failing("db-2", failing, ranAt)), Set.of("db-2"));
+        return new Starts(
+                turnedAt,
+                List.of(new Starts.Failing("db-2", failing, ranAt)),
+                Set.of("db-2"),
+                Set.of(),
+                Optional.empty());
     }
 
     private static String action(Given given, Starts starts) {

@@ -77,7 +77,8 @@ class DetourTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(detour),
-                List.of());
+                List.of(),
+                Optional.empty());
         return FailoverDecider.decide(
                 new Altered(given.snapshot()).with(streams).snapshot());
     }

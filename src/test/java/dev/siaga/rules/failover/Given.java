@@ -39,6 +39,7 @@ final class Given {
     private Optional<String> slot = Optional.empty();
     private boolean paused;
     private boolean dryRun;
+    private boolean alwaysWaitForFence;
     private Estate.Failback failback = Estate.Failback.MANUAL;
     private City preferred = JAKARTA;
     private Optional<Estate.Switchover> switchover = Optional.empty();
@@ -209,6 +210,11 @@ final class Given {
         return this;
     }
 
+    Given alwaysWaitingForFence() {
+        alwaysWaitForFence = true;
+        return this;
+    }
+
     Given dryRun() {
         dryRun = true;
         return this;
@@ -308,7 +314,8 @@ final class Given {
                 upstreams,
                 onServicesDown,
                 CITIES.stream().filter(c -> !c.equals(self)).toList(),
-                Estate.Commits.ALONE);
+                Estate.Commits.ALONE,
+                alwaysWaitForFence);
         Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1), false))
                 .orElseGet(() -> new Quorum.Reachable(
                         holder,

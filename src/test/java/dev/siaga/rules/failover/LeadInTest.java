@@ -110,7 +110,7 @@ class LeadInTest {
     @CsvSource({", true", "reporting, false"})
     void so_does_one_where_somebody_else_says_for_whom_commits_wait(String names, boolean byPatroni) {
         Given given = asked(Receipts.NONE, Optional.empty());
-        var theirs = new Evidence.Awaited(Optional.ofNullable(names), false, byPatroni);
+        var theirs = new Evidence.Awaited(Optional.ofNullable(names), false, byPatroni, Optional.empty());
         Evidence look = SynchronousGiven.lookAwaiting(given.snapshot().evidence(), theirs);
 
         assertGoesOn("somebody else sets", given.evidence(look), counted(0, LeadIn.PATIENCE));
@@ -132,7 +132,8 @@ class LeadInTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
 
         assertInstanceOf(Hold.class, decision(told, counted(0, Duration.ZERO)));
         assertEquals(
@@ -217,7 +218,7 @@ class LeadInTest {
     }
 
     private static Optional<Evidence.Settings> awaiting(Evidence seen, Optional<String> names) {
-        return SynchronousGiven.awaiting(seen, new Evidence.Awaited(names, names.isPresent(), false));
+        return SynchronousGiven.awaiting(seen, new Evidence.Awaited(names, names.isPresent(), false, Optional.empty()));
     }
 
     /** The standby configuration is there, and this is what Patroni says of the last primary. */
@@ -269,7 +270,7 @@ class LeadInTest {
     }
 
     private static Member running(String name, Member.Role role, Set<String> streaming) {
-        return Members.feeding(name, role, new Followers(streaming, Set.of(), Set.of()));
+        return Members.feeding(name, role, new Followers(streaming, Set.of(), Set.of(), Set.of()));
     }
 
     /** Bandung is counted since this position, by names that were set so long ago. */
@@ -283,6 +284,7 @@ class LeadInTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

@@ -28,8 +28,8 @@ class NamesakesTest {
     private static final String NAME = "bandung-0";
     private static final Receipts OUT = PROVED.with(SURABAYA, Set.of());
     private static final Receipts IN_EITHER = PROVED.with(SURABAYA, Set.of(NAME));
-    private static final Followers TWO = new Followers(Set.of(NAME), Set.of(), Set.of(NAME));
-    private static final Followers ONE = new Followers(Set.of(NAME), Set.of(NAME), Set.of());
+    private static final Followers TWO = new Followers(Set.of(NAME), Set.of(), Set.of(NAME), Set.of());
+    private static final Followers ONE = new Followers(Set.of(NAME), Set.of(NAME), Set.of(), Set.of());
 
     @Test
     void the_second_one_may_be_in_a_city_that_is_not_heard_of() {
@@ -70,7 +70,7 @@ class NamesakesTest {
 
     @Test
     void commits_still_wait_for_that_city_by_its_own_name_too() {
-        Followers both = new Followers(Set.of(NAME, "surabaya-0"), Set.of(), Set.of(NAME));
+        Followers both = new Followers(Set.of(NAME, "surabaya-0"), Set.of(), Set.of(NAME), Set.of());
         Given given = serving(PROVED.wider(SURABAYA, NAME), both);
 
         assertEquals(
@@ -105,7 +105,8 @@ class NamesakesTest {
     }
 
     private static Given serving(Receipts receipts, Followers followers) {
-        var awaited = new Evidence.Awaited(Optional.of(Receiving.names(1, List.of(NAME))), true, false);
+        var awaited =
+                new Evidence.Awaited(Optional.of(Receiving.names(1, List.of(NAME))), true, false, Optional.empty());
         return Given.in(JAKARTA)
                 .record(SynchronousGiven.record(receipts))
                 .permit(new Permit.Primary(1, NOW.plusSeconds(5), false, Optional.of("member-0")))
@@ -132,6 +133,7 @@ class NamesakesTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

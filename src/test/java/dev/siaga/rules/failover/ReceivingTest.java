@@ -36,7 +36,7 @@ class ReceivingTest {
     }
 
     private static Evidence.Awaited ours(String names) {
-        return new Evidence.Awaited(Optional.of(names), true, false);
+        return new Evidence.Awaited(Optional.of(names), true, false, Optional.empty());
     }
 
     /** Since this position PostgreSQL counts both. */
@@ -50,7 +50,8 @@ class ReceivingTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Test
@@ -100,13 +101,40 @@ class ReceivingTest {
 
     /** A replica of this city would be taken for the other one's leader. */
     @Test
-    void commits_wait_for_nobody_where_members_of_two_cities_have_one_name() {
+    void no_failover_counts_on_commits_where_members_of_two_cities_have_one_name_but_they_go_on_waiting() {
         Beacon alike =
                 Given.beacon(BANDUNG, Beacon.Role.STANDBY, 1000).receiving(Optional.of("member-0"), Optional.empty());
         Given given = serving(PROVED, ours(BOTH)).beacon(alike);
 
         var forgotten = assertInstanceOf(WriteReceipts.class, decision(given, counted(0)));
         assertEquals(Receipts.NONE, forgotten.receipts());
+        assertEquals(Reason.COMMITS_NOT_WAITING, forgotten.reason());
+
+        var names = assertInstanceOf(AwaitReceipts.class, decision(given.record(record(Receipts.NONE)), counted(0)));
+        assertEquals(Optional.of("ANY 1 (\"surabaya-0\")"), names.names());
+    }
+
+    @Test
+    void the_record_says_that_commits_do_not_wait_as_soon_as_postgresql_shows_it_also_in_a_pause() {
+        var shown = new Streams(
+                Map.of(),
+                Duration.ZERO,
+                RECEIVERS,
+                Optional.empty(),
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of("synchronous_commit is off"));
+
+        var written = assertInstanceOf(
+                WriteReceipts.class, decision(serving(PROVED, ours(BOTH)).paused(), shown));
+
+        assertEquals(Reason.COMMITS_NOT_WAITING, written.reason());
+        assertEquals(
+                new Receipts(false, Map.of(JAKARTA, Set.of("member-0")), 0, false, shown.notWaiting()),
+                written.receipts());
     }
 
     @Test
@@ -131,7 +159,7 @@ class ReceivingTest {
 
     @Test
     void names_that_somebody_else_has_set_stay() {
-        var theirs = new Evidence.Awaited(Optional.of("reporting"), false, false);
+        var theirs = new Evidence.Awaited(Optional.of("reporting"), false, false, Optional.empty());
 
         assertEquals(
                 Reason.SERVING,
@@ -150,7 +178,8 @@ class ReceivingTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
 
         assertEquals(Reason.SERVING, decision(serving(PROVED, ours(BOTH)), few).reason());
         var degraded = assertInstanceOf(
@@ -171,7 +200,8 @@ class ReceivingTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
 
         assertEquals(
                 Optional.of(one),

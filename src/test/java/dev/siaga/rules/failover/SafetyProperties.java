@@ -249,7 +249,8 @@ class SafetyProperties {
                 e.upstreams(),
                 dice.of(Estate.OnServicesDown.class),
                 e.nearest(),
-                Estate.Commits.ALONE);
+                Estate.Commits.ALONE,
+                false);
         return new Snapshot(
                 self,
                 estate,

@@ -127,6 +127,30 @@ class SealingTest {
     }
 
     @Test
+    void a_city_that_has_not_reached_the_recovery_point_waits_for_the_fence_and_then_for_a_human() {
+        Given given = silentFor(SUSPECTED, 0).beacon(sealed(BANDUNG, 800)).beacon(sealed(SURABAYA, 700));
+
+        assertEquals(Reason.HOLDER_SUSPECTED, decision(given, lost(DEAF)).reason());
+        assertEquals(
+                Reason.RECOVERY_POINT_EXCEEDED,
+                decision(given.holderGone(Duration.ofMinutes(1)), lost(DEAF)).reason());
+    }
+
+    @Test
+    void with_always_wait_the_furthest_takes_over_only_after_the_fence() {
+        Given given = silentFor(SUSPECTED, 0)
+                .alwaysWaitingForFence()
+                .beacon(sealed(BANDUNG, 1200))
+                .beacon(sealed(SURABAYA, 1100));
+
+        assertEquals(Reason.HOLDER_SUSPECTED, decision(given, lost(DEAF)).reason());
+        assertEquals(
+                Reason.AWAITING_FENCE,
+                decision(given.holderGone(Duration.ofSeconds(1)), lost(DEAF)).reason());
+        assertInstanceOf(Contend.class, decision(given.holderGone(Given.GRACE), lost(DEAF)));
+    }
+
+    @Test
     void a_city_that_may_not_be_promoted_holds_the_others_up_only_if_it_may_have_an_acknowledged_write_alone() {
         Given given = silentFor(SUSPECTED, 0).beacon(sealed(BANDUNG, 1200)).beacon(sealed(SURABAYA, 1100));
         assertInstanceOf(Contend.class, decision(given.beacon(unfit(Given.JAKARTA, 1300)), lost(DEAF)));

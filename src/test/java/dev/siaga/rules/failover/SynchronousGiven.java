@@ -88,7 +88,8 @@ final class SynchronousGiven {
                 Optional.of(Duration.ZERO),
                 deaf,
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     static FailoverDecision decision(Given given, Streams streams) {
@@ -113,7 +114,8 @@ final class SynchronousGiven {
                                 : Optional.empty()),
                 streams.deaf(),
                 streams.detours(),
-                List.of());
+                List.of(),
+                streams.notWaiting());
     }
 
     static Snapshot snapshot(Given given, Streams streams, Estate.Commits commits) {

@@ -1,0 +1,120 @@
+package dev.siaga.adapter.postgres;
+
+import dev.siaga.adapter.wire.KeptClients;
+import dev.siaga.adapter.wire.Reach;
+import dev.siaga.rules.failover.CommitSettings;
+import io.vertx.core.Vertx;
+import io.vertx.pgclient.PgBuilder;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgException;
+import io.vertx.pgclient.SslMode;
+import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.PoolOptions;
+import io.vertx.sqlclient.Row;
+import jakarta.inject.Singleton;
+import java.io.Closeable;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Reads by SQL what Patroni doesn't report: the settings that are in effect on a primary. */
+@Singleton
+public class SettingsClient {
+    private static final String QUERY =
+            "SELECT pg_catalog.current_setting('synchronous_commit'), pg_catalog.current_setting('synchronous_standby_names')";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** Only a new session sees what {@code ALTER DATABASE} has set. */
+    private static final int SESSION_SECONDS = 60;
+
+    /** Closes a connection to a server that has stopped answering, and one to a former primary. */
+    private static final int IDLE_SECONDS = 10;
+
+    /** A role that may log in. */
+    public record Login(String user, String password, String database) {
+        @Override
+        public String toString() {
+            return user + "@" + database;
+        }
+    }
+
+    private record Target(String host, int port, Login login) {}
+
+    private record Session(Pool pool) implements Closeable {
+        @Override
+        public void close() {
+            pool.close();
+        }
+    }
+
+    private final Vertx vertx;
+    private final Reach reach;
+    private final KeptClients<Target, Session> sessions = new KeptClients<>();
+
+    public SettingsClient(Vertx vertx, Reach reach) {
+        this.vertx = vertx;
+        this.reach = reach;
+    }
+
+    /**
+     * Blocks for three seconds at most. A failure repeats nothing that the peer said but its SQLSTATE.
+     *
+     * @param host an IP address
+     */
+    public CommitSettings read(String host, int port, Login login) {
+        Optional<String> refusal = reach.refusal(InetAddress.ofLiteral(host), port);
+        if (refusal.isPresent()) {
+            return new CommitSettings.Unknown("the primary is at %s, %s".formatted(host, refusal.get()));
+        }
+        try {
+            Row row = sessions.by(new Target(host, port, login), this::open)
+                    .pool()
+                    .query(QUERY)
+                    .execute()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .iterator()
+                    .next();
+            return new CommitSettings.Read(row.getString(0), row.getString(1));
+        } catch (ExecutionException e) {
+            return new CommitSettings.Unknown(
+                    e.getCause() instanceof PgException refused
+                            ? "PostgreSQL refuses Siaga (SQLSTATE %.5s): check the role, its password, dbname and pg_hba.conf"
+                                    .formatted(refused.getSqlState())
+                            : "no session with PostgreSQL can be opened: let the operator's Pods reach port " + port);
+        } catch (TimeoutException _) {
+            return new CommitSettings.Unknown("PostgreSQL doesn't answer in time");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new CommitSettings.Unknown("the operator is shutting down");
+        }
+    }
+
+    /** Like libpq's default, it encrypts if the server can, and doesn't verify the certificate. */
+    private Session open(Target target) {
+        PgConnectOptions server = new PgConnectOptions()
+                .setHost(target.host())
+                .setPort(target.port())
+                .setUser(target.login().user())
+                .setPassword(target.login().password())
+                .setDatabase(target.login().database())
+                .addProperty("application_name", "siaga")
+                .setSslMode(SslMode.PREFER)
+                .setTrustAll(true)
+                .setHostnameVerificationAlgorithm("")
+                .setConnectTimeout(Math.toIntExact(TIMEOUT.toMillis()))
+                .setIdleTimeout(IDLE_SECONDS);
+        PoolOptions one = new PoolOptions()
+                .setMaxSize(1)
+                .setMaxWaitQueueSize(1)
+                .setMaxLifetime(SESSION_SECONDS)
+                .setMaxLifetimeUnit(TimeUnit.SECONDS);
+        return new Session(
+                PgBuilder.pool().connectingTo(server).with(one).using(vertx).build());
+    }
+}

@@ -1,0 +1,127 @@
+package dev.siaga.estate;
+
+import dev.siaga.operator.OperatorClock;
+import dev.siaga.rules.failover.CommitSettings;
+import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.Followers;
+import dev.siaga.rules.failover.Member;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Whether the own city's primary makes commits wait as Patroni's configuration says. {@code ALTER SYSTEM} overrides that
+ * configuration, so only PostgreSQL's answers count: the standbys' {@code sync_state}, and its settings if Siaga may
+ * log in.
+ */
+public final class CommitCheck {
+    /** A standby that has just connected is shown as asynchronous until its first reply. */
+    private static final Duration CONFIRMED_AFTER = Duration.ofSeconds(1);
+
+    private final OperatorClock clock;
+
+    private String polledMember = "";
+    private Optional<CommitSettings> answer = Optional.empty();
+
+    /** A failed poll doesn't undo what the last answer has shown. */
+    private Optional<CommitSettings.Read> settings = Optional.empty();
+
+    private Optional<Optional<String>> names = Optional.empty();
+
+    /** When the configured names changed, while PostgreSQL may not have read them yet. */
+    private OptionalLong changedAt = OptionalLong.empty();
+
+    private OptionalLong differsSince = OptionalLong.empty();
+    private Optional<String> notWaiting = Optional.empty();
+    private boolean agrees = true;
+
+    CommitCheck(OperatorClock clock) {
+        this.clock = clock;
+    }
+
+    /** Takes a primary's answer by SQL. Answers whether its settings have changed. */
+    public synchronized boolean polled(String member, CommitSettings told) {
+        Optional<CommitSettings.Read> before = settings.filter(_ -> member.equals(polledMember));
+        polledMember = member;
+        answer = Optional.of(told);
+        settings = told instanceof CommitSettings.Read read ? Optional.of(read) : before;
+        return !settings.equals(before);
+    }
+
+    /**
+     * @param logsIn whether the CityCluster names a login for PostgreSQL
+     * @param reload within which PostgreSQL has read a change of the configuration
+     */
+    synchronized void seen(Evidence looked, boolean logsIn, Duration reload) {
+        Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
+        Optional<Evidence.Awaited> configured = looked.settings().map(Evidence.Settings::awaited);
+        configured.ifPresent(this::configured);
+        if (!logsIn
+                || names.flatMap(known -> known).isEmpty()
+                || primary.filter(now -> !now.name().equals(polledMember)).isPresent()) {
+            answer = Optional.empty();
+            settings = Optional.empty();
+        }
+        if (primary.isEmpty() || configured.isEmpty()) {
+            differsSince = OptionalLong.empty();
+            return;
+        }
+        Optional<String> switchedOff = switchedOff(primary.get(), configured.get());
+        Optional<String> otherNames = otherNames(primary.get(), configured.get());
+        if (otherNames.isEmpty() && !primary.get().followers().counted().isEmpty() || lasted(changedAt, reload)) {
+            changedAt = OptionalLong.empty();
+        }
+        boolean differs = otherNames.isPresent() && changedAt.isEmpty();
+        differsSince = differs ? OptionalLong.of(differsSince.orElse(clock.nanoTime())) : OptionalLong.empty();
+        notWaiting = switchedOff.or(() -> otherNames.filter(_ -> lasted(differsSince, CONFIRMED_AFTER)));
+        agrees = switchedOff.isEmpty() && !differs && (!logsIn || answer.isPresent());
+    }
+
+    private void configured(Evidence.Awaited now) {
+        if (names.filter(before -> !before.equals(now.names())).isPresent()) {
+            changedAt = OptionalLong.of(clock.nanoTime());
+        }
+        names = Optional.of(now.names());
+    }
+
+    private boolean lasted(OptionalLong since, Duration time) {
+        return since.isPresent() && clock.nanoTime() - since.getAsLong() >= time.toNanos();
+    }
+
+    private Optional<String> switchedOff(Member.Running primary, Evidence.Awaited configured) {
+        return settings.map(CommitSettings.Read::synchronousCommit)
+                .or(configured::synchronousCommit)
+                .filter(CommitSettings::belowOn)
+                .map(value -> "synchronous_commit is %s on %s: set it to on".formatted(value.strip(), primary.name()));
+    }
+
+    private Optional<String> otherNames(Member.Running primary, Evidence.Awaited configured) {
+        Followers followers = primary.followers();
+        boolean differ = configured.names().isPresent()
+                && (followers.asynchronous().stream().anyMatch(configured::lists)
+                        || !followers.counted().stream().allMatch(configured::lists)
+                        || settings.filter(read -> !configured.names().get().equals(read.standbyNames()))
+                                .isPresent());
+        return differ && configured.ours()
+                ? Optional.of(
+                        "%s doesn't use the synchronous_standby_names of Patroni's configuration: run ALTER SYSTEM RESET synchronous_standby_names there, and reload"
+                                .formatted(primary.name()))
+                : Optional.empty();
+    }
+
+    /** Why commits don't wait as configured, with the remedy. */
+    synchronized Optional<String> notWaiting() {
+        return notWaiting;
+    }
+
+    /** False also while a difference isn't confirmed yet, and before the first poll by SQL. */
+    synchronized boolean agrees() {
+        return agrees;
+    }
+
+    /** Why the last poll by SQL failed. */
+    public synchronized Optional<String> pollFailure() {
+        return answer.flatMap(
+                last -> last instanceof CommitSettings.Unknown(String why) ? Optional.of(why) : Optional.empty());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.siaga.rules.failover;
+
+import dev.siaga.rules.failover.Quorum.Reachable;
+import java.util.Optional;
+
+/**
+ * The primary's city has less WAL than it had, for example on a volume that was restored from a snapshot. Its member
+ * has the right name and the right system identifier, but lacks writes that were acknowledged.
+ */
+public final class OlderData {
+    private OlderData() {}
+
+    /** Whether the one member that may be primary shows less than it had reported.
+     *
+     * @param before the epoch's record as it was known before the member was polled
+     */
+    public static boolean shownBy(Member.Running member, EpochRecord before) {
+        return before.receipts().waits()
+                && before.receipts()
+                        .leader(before.city())
+                        .filter(member.name()::equals)
+                        .isPresent()
+                && before.isOf(member.systemIdentifier())
+                && reportedAsPrimary(before)
+                && member.position().compareTo(before.position()) < 0;
+    }
+
+    /** What a city received before it won doesn't count: that may end in half a record, which a promotion drops. */
+    private static boolean reportedAsPrimary(EpochRecord record) {
+        return record.lineage().wins().stream()
+                .noneMatch(win -> win.epoch() == record.epoch() && win.at().equals(record.position()));
+    }
+
+    /** Standbys must not be rewound to it, so the city doesn't wait for a successor. */
+    static Optional<FailoverDecision> toStepDown(Snapshot s, EpochRecord last) {
+        return s.starts()
+                .olderData()
+                .map(member -> new FailoverDecision.StepDown(
+                        last.epoch(),
+                        Reason.OLDER_DATA,
+                        member + " has less WAL than it had reported, as on a restored volume: giving up primacy"));
+    }
+
+    /** Whether the last holder's city, which has stopped, has less than it reported or than another city received. */
+    static boolean here(Snapshot s, Reachable q, EpochRecord last) {
+        return s.starts().olderData().isPresent()
+                || last.receipts().waits()
+                        && reportedAsPrimary(last)
+                        && s.evidence()
+                                .designated()
+                                .filter(own -> behind(own, q, last))
+                                .isPresent();
+    }
+
+    /** Only what came from this holder counts. An earlier primary may have more that nobody acknowledged. */
+    private static boolean behind(Member.Running own, Reachable q, EpochRecord last) {
+        return own.position().compareTo(last.position()) < 0
+                || q.beacons().values().stream()
+                        .filter(other -> !other.city().equals(last.city()) && other.showsLog())
+                        .filter(other -> other.permitEpoch() >= last.epoch() && other.timeline() == last.timeline())
+                        .filter(other -> CandidateRanking.stranger(last, other).isEmpty())
+                        .anyMatch(other -> other.position().compareTo(own.position()) > 0);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.siaga.city;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.adapter.postgres.SettingsClient;
+import dev.siaga.adapter.wire.Reach;
+import dev.siaga.rules.failover.CommitSettings;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SettingsClientIT {
+    private static final String HOST = "127.0.0.1";
+    private static final int PORT = 5432;
+    private static final SettingsClient.Login LOGIN = new SettingsClient.Login("siaga", "secret", "postgres");
+
+    private final Vertx vertx = Vertx.vertx();
+    private final SettingsClient client = new SettingsClient(vertx, new Reach(List::of));
+
+    @AfterEach
+    void stop() {
+        vertx.close();
+    }
+
+    @Test
+    void a_role_without_privileges_reads_what_alter_system_has_set(@TempDir Path folder) throws IOException {
+        try (var server = new RealPostgres(folder, HOST)) {
+            server.execute("CREATE ROLE siaga LOGIN PASSWORD 'secret'");
+            awaitAnswer(LOGIN, new CommitSettings.Read("on", ""));
+
+            server.execute("ALTER SYSTEM SET synchronous_commit = local");
+            server.execute("SELECT pg_reload_conf()");
+            awaitAnswer(LOGIN, new CommitSettings.Read("local", ""));
+
+            server.stop();
+            assertInstanceOf(CommitSettings.Unknown.class, client.read(HOST, PORT, LOGIN));
+            server.requirePasswordAndTls();
+            server.start();
+            awaitAnswer(LOGIN, new CommitSettings.Read("local", ""));
+            awaitAnswer(
+                    new SettingsClient.Login("siaga", "wrong", "postgres"),
+                    new CommitSettings.Unknown(
+                            "PostgreSQL refuses Siaga (SQLSTATE 28P01): check the role, its password, dbname and pg_hba.conf"));
+        }
+    }
+
+    @Test
+    void a_forbidden_network_gets_no_password() {
+        var closed = new SettingsClient(vertx, new Reach(() -> List.of("127.0.0.0/8")));
+
+        var refusal = assertInstanceOf(CommitSettings.Unknown.class, closed.read(HOST, PORT, LOGIN));
+
+        assertTrue(refusal.why().contains("siaga.reach.forbidden"), refusal::why);
+    }
+
+    private void awaitAnswer(SettingsClient.Login login, CommitSettings expected) {
+        await().atMost(Duration.ofSeconds(90))
+                .untilAsserted(() -> assertEquals(expected, client.read(HOST, PORT, login)));
+    }
+}
