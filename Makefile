@@ -16,9 +16,13 @@ help: ## This list
 jdk:
 	@test -n "$(JDK)" || { echo "Siaga needs a JDK 25 or newer: none found in JAVA_HOME, /usr/lib/jvm, /opt or on the PATH." >&2; exit 1; }
 
+.PHONY: preflight
+preflight:
+	@tools/preflight
+
 ##@ Build
 .PHONY: tools
-tools: ## Install what the lab runs: control plane, Patroni, PostgreSQL (five minutes the first time)
+tools: ## Install what the lab runs: control plane, Patroni, PostgreSQL (5 to 15 minutes the first time)
 	@tools/install
 
 .PHONY: package
@@ -37,7 +41,7 @@ chart: ## Make the Helm chart target/siaga-VERSION.tgz from config/
 	@tools/chart $(VERSION)
 	@"$(PACKAGING)/helm" package target/chart/siaga -d target
 
-JAVA_OF_TESTS = "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -Djava.util.logging.manager=org.jboss.logmanager.LogManager -cp "target/test-classes:target/classes:$$(cat target/test.classpath)"
+JAVA_OF_TESTS = "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow -Djava.util.logging.manager=org.jboss.logmanager.LogManager -cp "target/test-classes:target/classes:$$(cat target/test.classpath)"
 # With its usual inlining, the second compiler needs more than a minute for our streams and lambdas, and the code is no faster.
 # -Xbatch waits for it: the code that runs meanwhile is slow, and takes the processor from others.
 CHEAP_COMPILER = -Xbatch -XX:MaxInlineLevel=4 -XX:InlineSmallCode=500 -XX:FreqInlineSize=50
@@ -47,13 +51,13 @@ JAVA_OF_HISTORIES = "$(JDK)/bin/java" --add-exports java.base/jdk.internal.vm=AL
 	  -cp "target/test-classes:target/classes:$$(cat target/test.classpath)"
 
 HEAP = 256m
-IN_SANDBOX = tools/sandbox/run "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx$(HEAP) --enable-native-access=ALL-UNNAMED \
+IN_SANDBOX = tools/sandbox/run "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx$(HEAP) --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
 	  -Djava.util.logging.manager=org.jboss.logmanager.LogManager \
 	  -cp "$(CURDIR)/target/test-classes:$(CURDIR)/target/classes:$$(cat target/test.classpath)"
 
 target/test.classpath: pom.xml
 	@mkdir -p target
-	$(MVN) -q dependency:build-classpath -Dmdep.outputFile=$@ -DincludeScope=test
+	@$(MVN) -q dependency:build-classpath -Dmdep.outputFile=$@ -DincludeScope=test
 
 .PHONY: bundle
 bundle: jdk target/test.classpath ## Generate bundle/, for the Operator Lifecycle Manager, from config/ and crds/, and validate it
@@ -85,7 +89,7 @@ target/quarkus-app/quarkus-run.jar: pom.xml $(shell find src/main config/admissi
 	@touch $@
 
 target/siaga.cdx.json: pom.xml
-	$(MVN) -q -Dsbom cyclonedx:makeBom
+	@$(MVN) -q -Dsbom cyclonedx:makeBom
 
 # With AOT=no neither the lab's tools nor a sandbox are needed, and the image starts slower. BASE=REGISTRY/NAME:TAG is an image with a JVM 25 on its PATH.
 AOT ?= yes
@@ -144,8 +148,14 @@ scripts: ## Judge the shell scripts with shellcheck
 .PHONY: check
 check: jdk ## Formatting, compiler warnings, architecture rules, licences of what is shipped, generated CRDs and bundle up to date, workflows, scripts
 	$(MVN) spotless:check package -Dsbom -Dtest='*Architecture*' -Dsurefire.failIfNoSpecifiedTests=false
-	@tools/check-licences target/siaga.cdx.json
-	@$(MAKE) --no-print-directory crds-fresh bundle-fresh workflows scripts
+	@$(MAKE) --no-print-directory check-files
+
+# The part of `make check` that Maven doesn't do. `make test` does it too.
+.PHONY: check-files licences
+check-files: licences crds-fresh bundle-fresh workflows scripts
+
+licences: target/siaga.cdx.json
+	@tools/check-licences $<
 
 # Two sets of unit tests run beside Maven, each in a JVM of its own; `mvn test` still runs all itself.
 # These only compute.
@@ -163,16 +173,16 @@ define run-tests
 @tools/install packaging conftest cert-manager percona zalando$(3) >/dev/null
 @rm -rf target/audit
 @tools/test-run --beside-compiler=beside-compiling --beside-tests=client-tests --beside-tests=pure-tests-and-histories $(MVN) verify $(OTHER_UNITS) -DskipITs=false$(1)
-+@$(MAKE) --no-print-directory crds-fresh rights$(2)
++@$(MAKE) --no-print-directory check-files rights$(2)
 endef
 
 .PHONY: test
-test: jdk target/test.classpath ## Check, unit tests, thousands of simulated histories, and the failover on three real cities (`make test-all` adds the long fault scenarios)
+test: preflight target/test.classpath ## All of `make check`, unit tests, thousands of simulated histories, the demo, and failovers on three real cities (`make test-all` adds the long fault scenarios)
 	$(call run-tests)
 
 LABS ?= 1
 .PHONY: test-all
-test-all: jdk target/test.classpath ## All of `make test`, and the long fault scenarios: switchovers, partitions, step-downs, quorum faults (LABS= at once; docs/testing.md)
+test-all: preflight target/test.classpath ## All of `make test`, and the long fault scenarios: switchovers, partitions, step-downs, quorum faults (LABS= at once; docs/testing.md)
 	@case "$(LABS)" in [1-9]) ;; *) echo "LABS is how many labs run at once: give a number from 1 to 9" >&2; exit 1 ;; esac
 	$(call run-tests, -DexcludedGroups=none -Dlabs=$(LABS), WHOLE=whole, tracing)
 

@@ -15,14 +15,14 @@ try: jdk target/test.classpath $(TRY) ## Try manifests in one city: FILE=my.yaml
 	@$(IN_SANDBOX) dev.siaga.lab.tryout.TryMain $(RUN) "$$FILE"
 
 .PHONY: demo
-demo: jdk target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; MAKER=zalando or percona: databases that their operators make)
+demo: preflight target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; MAKER=zalando or percona: databases that their operators make)
 	@tools/install $(MAKER) >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(IN_SANDBOX) dev.siaga.lab.estate.DemoMain $(RUN) $(if $(KEEP),keep) $(MAKER)
 
 .PHONY: fault
 fault: HEAP = 768m
-fault: jdk target/test.classpath ## One fault on three real cities, by itself: NAME=power-cut; without a name lists all
+fault: jdk $(if $(NAME),preflight) target/test.classpath ## One fault on three real cities, by itself: NAME=power-cut; without a name lists all
 	@$(MVN) -q $(if $(NAME),package -DskipTests,test-compile)
 	@$(JAVA_OF_TESTS) dev.siaga.lab.estate.FaultMain $(if $(NAME),find "$(NAME)")
 	$(if $(NAME),@tools/install $(if $(filter traced-%,$(NAME)),tracing) $(if $(filter zalando-%,$(NAME)),zalando) >/dev/null)
@@ -44,13 +44,13 @@ facts: jdk target/test.classpath target/quarkus-app/quarkus-run.jar ## What Siag
 	@PATRONI=$(OLDER_PATRONI) $(call PATRONI_FACTS,4.0)
 
 .PHONY: demo-incident
-demo-incident: jdk target/test.classpath ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)
+demo-incident: preflight target/test.classpath ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(IN_SANDBOX) dev.siaga.lab.estate.IncidentDemoMain $(RUN) $(if $(KEEP),keep)
 
 .PHONY: demo-scenarios
-demo-scenarios: jdk target/test.classpath ## The six scenarios of the design, judged by writers, readers and customers in every city (KEEP=1 leaves the cities running)
+demo-scenarios: preflight target/test.classpath ## The six scenarios of the design, judged by writers, readers and customers in every city (KEEP=1 leaves the cities running)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(IN_SANDBOX) dev.siaga.lab.estate.ScenariosDemoMain $(RUN) $(if $(KEEP),keep)
