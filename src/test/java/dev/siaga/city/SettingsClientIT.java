@@ -48,7 +48,7 @@ class SettingsClientIT {
             awaitAnswer(
                     new SettingsClient.Login("siaga", "wrong", "postgres"),
                     new CommitSettings.Unknown(
-                            "PostgreSQL refuses Siaga (SQLSTATE 28P01): check the role, its password, dbname and pg_hba.conf"));
+                            "PostgreSQL refuses Siaga (SQLSTATE 28000): check the role, its password, dbname and pg_hba.conf"));
         }
     }
 
