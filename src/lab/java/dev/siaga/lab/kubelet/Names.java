@@ -40,6 +40,10 @@ public final class Names {
         this.records = records;
     }
 
+    boolean down() {
+        return Files.exists(outage);
+    }
+
     List<Mount> mounts(Path podFolder) {
         return List.of(
                 new Mount(podFolder.resolve("hosts"), "/etc/hosts", false),
@@ -50,7 +54,7 @@ public final class Names {
     void write(Path podFolder, Pod pod, String podIp) {
         try {
             Files.createDirectories(podFolder);
-            var down = Files.exists(outage);
+            var down = down();
             overwrite(podFolder.resolve("hosts"), ownNames(pod, podIp) + (down ? "" : otherNames(pod)));
             overwrite(
                     podFolder.resolve("resolv.conf"),

@@ -33,6 +33,7 @@ final class PodWorker {
     private volatile boolean gone;
     private volatile boolean sourcesChanged;
     private volatile boolean servicesChanged;
+    private boolean dnsDown;
     private Instant refreshAt;
 
     /** The predecessor is an older Pod of the same name, whose place is free only when it has ended. */
@@ -139,8 +140,9 @@ final class PodWorker {
     }
 
     private void refresh(PodRun run) {
-        if (servicesChanged) {
+        if (servicesChanged || dnsDown != machine.names().down()) {
             servicesChanged = false;
+            dnsDown = machine.names().down();
             run.refreshNames();
         }
         if (sourcesChanged || refreshAt.isBefore(machine.clock().instant())) {
