@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.postgres.SettingsClient;
+import dev.siaga.adapter.wire.Guarded;
 import dev.siaga.adapter.wire.Reach;
 import dev.siaga.rules.failover.CommitSettings;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +26,14 @@ class SettingsClientIT {
     private static final SettingsClient.Login LOGIN = new SettingsClient.Login("siaga", "secret", "postgres");
 
     private final Vertx vertx = Vertx.vertx();
-    private final SettingsClient client = new SettingsClient(vertx, new Reach(List::of));
+
+    /** As in the operator, no address that a user writes may lead to a member. */
+    private final SettingsClient client = new SettingsClient(vertx, new Reach(List::of, new Guarded() {
+        @Override
+        public Optional<String> at(InetAddress address, int port) {
+            return Optional.of("a Patroni member");
+        }
+    }));
 
     @AfterEach
     void stop() {

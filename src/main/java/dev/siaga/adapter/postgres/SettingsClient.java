@@ -15,7 +15,6 @@ import jakarta.inject.Singleton;
 import java.io.Closeable;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -63,12 +62,12 @@ public class SettingsClient {
     /**
      * Blocks for three seconds at most. A failure repeats nothing that the peer said but its SQLSTATE.
      *
-     * @param host an IP address
+     * @param host the IP address of a member's Pod
      */
     public CommitSettings read(String host, int port, Login login) {
-        Optional<String> refusal = reach.refusal(InetAddress.ofLiteral(host), port);
-        if (refusal.isPresent()) {
-            return new CommitSettings.Unknown("the primary is at %s, %s".formatted(host, refusal.get()));
+        if (reach.forbids(InetAddress.ofLiteral(host))) {
+            return new CommitSettings.Unknown(
+                    "the primary is at %s, which siaga.reach.forbidden closes: open that network".formatted(host));
         }
         try {
             Row row = sessions.by(new Target(host, port, login), this::open)
