@@ -84,7 +84,7 @@ format: jdk ## Format the Java code
 	$(MVN) spotless:apply
 
 # Quarkus writes its generated classes in another order at each build: what hasn't changed isn't built again.
-target/quarkus-app/quarkus-run.jar: pom.xml $(shell find src/main config/admission config/rbac -type f)
+target/quarkus-app/quarkus-run.jar: pom.xml $(shell find src/main config/admission config/guards config/rbac -type f)
 	$(MVN) -q package -DskipTests
 	@touch $@
 
@@ -141,7 +141,8 @@ workflows: ## Judge .github/workflows with actionlint
 SCRIPTS = $(shell git grep -lE '^\#!.*/(env )?(ba)?sh' -- . ':!*.java' ':!*.md')
 
 .PHONY: scripts
-scripts: ## Judge the shell scripts with shellcheck
+scripts: ## Judge the shell scripts with shellcheck, and the typed guards with mypy
+	@mypy --strict --no-error-summary --cache-dir target/mypy config/guards/keep-wal.py config/guards/lost-transactions.py
 	@shellcheck $(SCRIPTS) && echo "scripts are sound"
 
 ##@ Test

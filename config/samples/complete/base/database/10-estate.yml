@@ -19,8 +19,7 @@ bootstrap:
       use_pg_rewind: true
       use_slots: true
       remove_data_directory_on_rewind_failure: true
-      remove_data_directory_on_diverged_timelines: true
-      bin_name: {pg_rewind: /etc/patroni/guard-rewind.sh} # without it those two delete the data for an empty primary, too
+      bin_name: {pg_rewind: /etc/patroni/guard-rewind.sh} # keeps the WAL before a rewind, and the data if the primary is empty
       parameters:
         wal_log_hints: "on"
         wal_level: replica

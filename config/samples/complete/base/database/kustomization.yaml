@@ -2,7 +2,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: orders
-resources: [namespace.yaml, storage.yaml, archive.yaml, credentials.yaml, patroni.yaml, members]
+resources: [namespace.yaml, storage.yaml, archive.yaml, credentials.yaml, patroni.yaml, members, ../../../../guards]
 configMapGenerator:
   - name: patroni
-    files: [10-estate.yml, 12-promotion.yml, 14-archive.yml, guard-promotion.py, guard-rewind.sh, log-end.py]
+    files: [10-estate.yml, 12-promotion.yml, 14-archive.yml]

@@ -38,6 +38,7 @@ spec:
               data=/var/lib/postgresql/data/pgdata
               # Some storage drivers apply fsGroup whatever the policy says.
               [ ! -d "$data" ] || chmod 0700 "$data"
+              /etc/patroni/guard-rewind.sh --announce
               # The end of a killed database's log is read before Patroni hides it. If that fails, Patroni starts all the same.
               exec patroni "$(python3 /etc/patroni/log-end.py --data "$data" /etc/patroni || echo /etc/patroni)"
           ports:
@@ -98,6 +99,7 @@ spec:
             sources:
               - configMap: {name: patroni}
               - configMap: {name: patroni-city}
+              - configMap: {name: siaga-guards}
         - name: archive
           persistentVolumeClaim: {claimName: orders-archive}
   volumeClaimTemplates:

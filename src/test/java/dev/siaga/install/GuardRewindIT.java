@@ -6,7 +6,7 @@ import dev.siaga.lab.Command;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code guard-rewind.sh} of the samples between real databases, called as Patroni calls pg_rewind. */
+/** {@code guard-rewind.sh} between real databases, called as Patroni calls pg_rewind. */
 class GuardRewindIT {
     /** The member was cloned from the source, and has written a row of its own since the source's promotion. */
     private static final String GIVEN = """
@@ -14,7 +14,7 @@ class GuardRewindIT {
             bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
             home=$(mktemp -d)
             trap 'kill -9 $(head -qn 1 "$home"/*/postmaster.pid 2>/dev/null) 2>/dev/null || true; rm -rf "$home"' EXIT
-            install -m 0755 config/samples/complete/base/database/guard-rewind.sh "$home"
+            install -m 0755 config/guards/*.sh config/guards/*.py "$home"
             chown postgres "$home"
             cd "$home"
             as='setpriv --reuid=postgres --regid=postgres --clear-groups'
@@ -23,13 +23,13 @@ class GuardRewindIT {
             stop() { $as "$bin/pg_ctl" -D "$1" -w stop >/dev/null; }
             sql() { $as "$bin/psql" -h "$home" -qAtc "$1"; }
             forked() {
-              made source "$1"; cp -a source member
-              start member; sql 'create table own as select 1'; stop member
+              made source "$1"; start source; sql 'create table orders (id int, what text)'; stop source; cp -a source member
+              start member; sql 'create table own as select 1'; [ -z "${writes:-}" ] || eval "$writes"; stop member
               touch source/standby.signal; start source; sql 'select pg_promote()' >/dev/null; sql checkpoint
             }
             rewind() {
               $as ./guard-rewind.sh -D "$home/member" --source-server "host=$home dbname=postgres" >said 2>&1 && echo succeeds || echo fails
-              grep -oE 'no rewind|NOT GUARDED|Done' said || true
+              grep -oE 'no rewind|NOT KEPT|rewind waits|is kept|Done' said || true
             }
             """;
 
@@ -45,7 +45,7 @@ class GuardRewindIT {
 
     @Test
     void it_is_rewound_from_its_own_database_also_if_that_was_made_after_2038() {
-        assertEquals(List.of("t", "succeeds", "Done"), run("""
+        assertEquals(List.of("t", "succeeds", "is kept", "Done"), run("""
                 forked "LD_PRELOAD=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME=+20y"
                 sql 'select system_identifier < 0 from pg_control_system()'
                 rewind
@@ -54,12 +54,68 @@ class GuardRewindIT {
 
     @Test
     void a_rewind_that_fails_for_another_cause_is_told_as_failed() {
-        assertEquals(List.of("fails", "fails", "NOT GUARDED"), run("""
-                forked ''; rm member/pg_wal/0*
-                rewind
-                stop source
-                rewind
-                """));
+        assertEquals(List.of("fails"), run("forked ''; rm member/pg_wal/0*; rewind"));
+    }
+
+    @Test
+    void a_guard_that_fails_costs_no_data() {
+        assertEquals(List.of("succeeds", "no rewind", "succeeds", "no rewind", "1"), run("""
+        forked ''
+        cp member/PG_VERSION version; echo 99 >member/PG_VERSION; rewind; cat version >member/PG_VERSION
+        echo 'raise OSError()' >keep-wal.py; rewind
+        stop source; start member; sql 'table own'
+        """));
+    }
+
+    @Test
+    void it_takes_pg_rewind_from_where_the_database_ran_last() {
+        assertEquals(List.of("succeeds", "Done"), run("""
+        forked ''; mkdir other; printf '#!/bin/sh\\necho Done >&2; exec %s/pg_rewind --version' "$bin" >other/pg_rewind; chmod +x other/pg_rewind
+        sed -i "s|$bin|$home/other|" member/postmaster.opts; rm keep-wal.py
+        rewind | sed '/NOT KEPT/d' | uniq; stop source; start member; sql 'table own' >/dev/null
+        """));
+    }
+
+    @Test
+    void alone_as_users_have_mounted_it_it_still_rewinds() {
+        assertEquals(List.of("succeeds", "NOT KEPT", "Done"), run("forked ''; rm *.py; rewind"));
+    }
+
+    @Test
+    void the_kept_wal_lists_what_was_committed_by_table_and_kind_of_change() {
+        assertEquals(List.of("succeeds", "is kept", "Done", "3 0 0", "0 2 1", "2 0 0", "1 0 0", "100 0 0"), run("""
+        writes="sql 'insert into orders select generate_series(1, 3)'
+          sql 'update orders set what = 1 where id < 3; delete from orders where id = 3'
+          sql 'begin; insert into orders values (4); rollback'
+          sql 'begin; insert into orders values (5); savepoint a; insert into orders values (6); savepoint b; insert into orders values (7); rollback to b; commit'
+          sql 'insert into orders select 8, string_agg(md5(n::text), null) from generate_series(1, 999) n'
+          seq 100 | sql 'copy orders (id) from stdin'"
+        forked ''; rewind
+        gunzip -c siaga-kept-wal/*/transactions.json.gz | python3 -c 'if True:
+          import json, sys
+          for table in (table for one in json.load(sys.stdin) for table in one["tables"]):
+            if table["name"] == "postgres.public.orders": print(table["inserted"], table["updated"], table["deleted"])'
+        """));
+    }
+
+    @Test
+    void without_room_for_the_copy_the_rewind_waits_until_it_is_allowed() {
+        assertEquals(List.of("1", "succeeds", "rewind waits", "Done"), run("""
+        forked ''; mkdir small; mount -t tmpfs -o size=100m,uid=postgres tmpfs small
+        export SIAGA_KEPT_WAL="$home/small"; rewind >result &
+        until grep -qs siaga_rewind= said; do sleep 0.2; done
+        grep -c 'no room' said; ls small
+        echo "{\\"siaga_rewind\\": \\"$(sed -n 's/.*siaga_rewind=//p' said | head -n 1)\\"}" >member/patroni.dynamic.json
+        wait; umount -l small; uniq result
+        """));
+    }
+
+    @Test
+    void a_copy_is_removed_when_it_has_expired() {
+        assertEquals(List.of("1", "0"), run("""
+        forked ''; rewind >/dev/null; cp -a siaga-kept-wal copies; ls copies | wc -l
+        SIAGA_KEPT_WAL=copies faketime -f +8d python3 keep-wal.py maintain; ls copies | wc -l
+        """));
     }
 
     @Test
