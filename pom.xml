@@ -240,6 +240,12 @@
         <includes><include>primacy.yaml</include></includes>
         <targetPath>admission</targetPath>
       </resource>
+      <!-- kubectl siaga init installs the guards, and doctor compares them. -->
+      <resource>
+        <directory>config/guards</directory>
+        <includes><include>*.py</include><include>*.sh</include></includes>
+        <targetPath>guards</targetPath>
+      </resource>
       <!-- The operator's rights as config/ grants them: kubectl siaga doctor asks the API server for each. -->
       <resource>
         <directory>config/rbac</directory>

@@ -91,6 +91,15 @@ spec:
                 minLength: 2
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
                 type: "string"
+              discard:
+                default: "Keep"
+                description: "What Siaga does before it rewinds a member or deletes\
+                  \ its data. Keep: it keeps a copy and goes on, and asks only if\
+                  \ no copy can be made. Ask: it waits for kubectl siaga discard.\
+                  \ Delete: it goes on without a copy. A pause holds all of these\
+                  \ acts."
+                pattern: "^(Keep|Ask|Delete)$"
+                type: "string"
               dryRun:
                 default: false
                 description: "True changes nothing anywhere: what would be done is\
@@ -531,10 +540,11 @@ spec:
                   \ Synchronous, while spec.replication asks for that: PostgreSQL\
                   \ is seen to make commits wait, so no failover loses an acknowledged\
                   \ write. DnsHealthy, if the quorum or a city has a host name: DNS\
-                  \ answers for it. NamesPublished, while spec.publicNames asks for\
-                  \ any: what this city is to publish stands in its DNSEndpoints.\
-                  \ Applied, from the first refusal on: the API server takes all that\
-                  \ Siaga does for the policy."
+                  \ answers for it. DiscardPending, while a rewind or a deletion of\
+                  \ data waits. NamesPublished, while spec.publicNames asks for any:\
+                  \ what this city is to publish stands in its DNSEndpoints. Applied,\
+                  \ from the first refusal on: the API server takes all that Siaga\
+                  \ does for the policy."
                 items:
                   properties:
                     lastTransitionTime:
@@ -559,6 +569,71 @@ spec:
                       type: "string"
                   type: "object"
                 type: "array"
+              copies:
+                description: "The copies that were kept in this city before data was\
+                  \ rewound or deleted, newest first."
+                items:
+                  properties:
+                    createdAt:
+                      description: "When it was made (RFC 3339)."
+                      type: "string"
+                    epoch:
+                      description: "The epoch whose primary lacks this data; absent\
+                        \ if that is unknown."
+                      type: "integer"
+                    expiresAt:
+                      description: "When it is removed (RFC 3339). Absent for a PersistentVolume,\
+                        \ which stays until you delete it."
+                      type: "string"
+                    kind:
+                      description: "WAL: a folder on the member's own volume. VolumeSnapshot.\
+                        \ PersistentVolume: a volume that was retained."
+                      type: "string"
+                    member:
+                      description: "The member whose data it is."
+                      type: "string"
+                    name:
+                      description: "The path of the folder, or the name of the object."
+                      type: "string"
+                    report:
+                      description: "Of WAL: the ConfigMap that lists those transactions."
+                      type: "string"
+                    timeline:
+                      description: "Of WAL: the timeline on which it ends, for recovery_target_timeline."
+                      type: "integer"
+                    transactions:
+                      description: "Of WAL: how many transactions it has that the\
+                        \ primary lacks; absent if they could not be read."
+                      type: "integer"
+                  required:
+                  - "createdAt"
+                  - "kind"
+                  - "member"
+                  - "name"
+                  type: "object"
+                type: "array"
+              discard:
+                description: "Data that Siaga would rewind or delete in this city;\
+                  \ absent unless that waits."
+                properties:
+                  claims:
+                    description: "The PersistentVolumeClaims whose data would go."
+                    items:
+                      type: "string"
+                    type: "array"
+                  id:
+                    description: "What kubectl siaga discard --approve takes; absent\
+                      \ if no approval is asked for."
+                    type: "string"
+                  members:
+                    description: "The members whose data would go."
+                    items:
+                      type: "string"
+                    type: "array"
+                  message:
+                    description: "What would go, why, and what it waits for."
+                    type: "string"
+                type: "object"
               epoch:
                 description: "The highest epoch this city has seen. It grows by one\
                   \ with every change of holder."
@@ -612,6 +687,11 @@ spec:
                         \ what it acknowledged in its last so many seconds may be\
                         \ lost."
                       type: "number"
+                    lostTransactions:
+                      description: "How many transactions only the old primary had\
+                        \ committed; absent until its WAL is kept. kubectl siaga lost\
+                        \ lists them."
+                      type: "integer"
                     reason:
                       description: "Why."
                       type: "string"
@@ -700,8 +780,8 @@ spec:
                     description: "The act: Hold, AwaitFence, Contend, Promote, Serve,\
                       \ CloseWrites, OpenWrites, Demote, Note, CallOff, StepDown,\
                       \ Expel, Release, Follow, Reclone, MarkStandby, CloneAnew, AwaitReceipts,\
-                      \ WriteReceipts, StopReceiving, TellSeal, NameLeader, Reinitialize\
-                      \ or Restart."
+                      \ WriteReceipts, StopReceiving, TellSeal, NameLeader, Reinitialize,\
+                      \ Restart, AwaitDiscard or AllowRewind."
                     type: "string"
                   message:
                     description: "A sentence for a human: what happened, why, and\

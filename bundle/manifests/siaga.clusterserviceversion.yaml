@@ -228,6 +228,14 @@ spec:
           - "get"
           - "delete"
         - apiGroups:
+          - "snapshot.storage.k8s.io"
+          resources:
+          - "volumesnapshots"
+          verbs:
+          - "get"
+          - "create"
+          - "delete"
+        - apiGroups:
           - ""
           resources:
           - "endpoints"

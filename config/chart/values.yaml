@@ -36,6 +36,11 @@ quorum:
 # (docs/security.md).
 namespaces: ["*"]
 
+# The ConfigMap siaga-guards, with the programs that the database's Pods mount (docs/discard.md). Name the namespaces of
+# your databases, unless they get it from kubectl siaga init.
+guards:
+  namespaces: []
+
 image:
   repository: ghcr.io/siaga-dev/siaga
   # The chart's own version if nothing is named.

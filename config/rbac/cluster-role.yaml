@@ -18,6 +18,9 @@ rules:
   - apiGroups: [""] # the data of a city whose log has forked
     resources: [persistentvolumeclaims]
     verbs: [get, delete]
+  - apiGroups: [snapshot.storage.k8s.io] # a copy before such a claim is deleted, until it expires
+    resources: [volumesnapshots]
+    verbs: [get, create, delete]
   - apiGroups: [""] # Patroni's note, in either of its forms; siaga-notifications; siaga-floors; and <incident>-timeline
     resources: [endpoints, configmaps]
     verbs: [get, patch]

@@ -11,6 +11,7 @@ spec:
   lease: {duration: 8s, renewEvery: 2s, margin: 2s}
   patroni: {ttl: 20s, loopWait: 2s, retryTimeout: 3s}
   fence: {watchdogRequired: true, stopMargin: 2s, alwaysWait: true}
+  discard: Ask
   databaseDownAfter: 1m30s
   servicesDownAfter: 24h
   servicesBackAfter: 1s

@@ -8,6 +8,7 @@ spec:
   rto: 1m
   rpo: 10s
   onRpoBreach: Hold
+  discard: {{discard}}
   lease: {duration: 8s, renewEvery: 2s, margin: 2s}
   patroni: {ttl: 20s, loopWait: 2s, retryTimeout: 3s}
   databaseDownAfter: 30s

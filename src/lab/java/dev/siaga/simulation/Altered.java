@@ -1,6 +1,7 @@
 package dev.siaga.simulation;
 
 import dev.siaga.rules.failover.Beacon;
+import dev.siaga.rules.failover.DiscardPolicy;
 import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
@@ -10,6 +11,7 @@ import dev.siaga.rules.failover.Seal;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Stall;
 import dev.siaga.rules.failover.Starts;
+import dev.siaga.rules.failover.Storage;
 import dev.siaga.rules.failover.Streams;
 import dev.siaga.rules.words.City;
 import java.util.List;
@@ -25,6 +27,7 @@ public final class Altered {
     private Evidence evidence;
     private Streams streams;
     private Starts starts;
+    private Storage storage;
 
     public Altered(Snapshot first) {
         this.first = first;
@@ -34,6 +37,7 @@ public final class Altered {
         evidence = first.evidence();
         streams = first.streams();
         starts = first.starts();
+        storage = first.storage();
     }
 
     public Altered seenFrom(City city) {
@@ -69,7 +73,36 @@ public final class Altered {
                 estate.onServicesDown(),
                 estate.nearest(),
                 commits,
-                estate.alwaysWaitForFence()));
+                estate.alwaysWaitForFence(),
+                estate.discard()));
+    }
+
+    public Altered with(DiscardPolicy discard) {
+        return with(discarding(estate, discard));
+    }
+
+    static Estate discarding(Estate e, DiscardPolicy discard) {
+        return new Estate(
+                e.cities(),
+                e.preferred(),
+                e.timing(),
+                e.recoveryPointBytes(),
+                e.onRpoBreach(),
+                e.paused(),
+                e.dryRun(),
+                e.failback(),
+                e.switchover(),
+                e.upstreams(),
+                e.onServicesDown(),
+                e.nearest(),
+                e.commits(),
+                e.alwaysWaitForFence(),
+                discard);
+    }
+
+    public Altered with(Storage other) {
+        storage = other;
+        return this;
     }
 
     public Altered with(Quorum other) {
@@ -120,7 +153,8 @@ public final class Altered {
                 first.lastPrimary(),
                 first.slot(),
                 streams,
-                starts);
+                starts,
+                storage);
     }
 
     /** The old primary's city takes itself for whole, and sees no position by which it could doubt that. */

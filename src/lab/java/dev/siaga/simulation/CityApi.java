@@ -2,7 +2,9 @@ package dev.siaga.simulation;
 
 import dev.siaga.adapter.postgres.Listening;
 import dev.siaga.primacy.Replica;
+import dev.siaga.rules.failover.Discard;
 import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.Storage;
 import dev.siaga.simulation.SimKube.Written;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -86,20 +88,26 @@ final class CityApi implements Replica.Api {
         city.kube.operators(() -> city.kube.bound = true);
     }
 
-    /** The claims and Pods of what is older go, and Patroni forgets that the city was initialised. */
     @Override
-    public Optional<String> makeAnew(Instant olderThan) {
+    public Optional<String> deleteOld(Instant olderThan) {
         return city.kube.operators(() -> {
-            List<Member> old = city.members.stream()
-                    .filter(m -> m.database.log != null)
-                    .filter(m -> World.BEGAN.plusNanos(m.database.dataSince).isBefore(olderThan))
-                    .toList();
-            old.forEach(Member::wipe);
-            if (old.isEmpty()) {
-                city.kube.initialized = false;
-            }
+            List<Member> old = city.storage.olderThan(olderThan);
+            old.forEach(city.storage::deleteClaim);
             return old.isEmpty() ? Optional.empty() : Optional.of("waiting for members to end");
         });
+    }
+
+    @Override
+    public void replace(String member) {
+        city.kube.operators(() -> {
+            city.named(member).filter(_ -> !mutant.is(Mutant.NO_MEMBER_CLONED)).ifPresent(city.storage::deleteClaim);
+            return true;
+        });
+    }
+
+    @Override
+    public Storage.Inspection inspect(Discard discard, boolean make) {
+        return city.kube.operators(() -> city.storage.inspect(discard, make));
     }
 
     @Override

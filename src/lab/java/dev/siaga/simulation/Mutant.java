@@ -100,7 +100,9 @@ enum Mutant {
     /** An old primary is trusted by its name, whatever volume it runs on. RestartedDatabaseTest shows it. */
     OLDER_VOLUME_TRUSTED,
     /** Commits are taken to wait because the configuration says so. SwitchedOffTest shows it. */
-    CONFIGURATION_BELIEVED;
+    CONFIGURATION_BELIEVED,
+    /** Data is rewound and deleted whatever the policy says, and without a copy. */
+    NO_DISCARD_GATE;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);
@@ -237,7 +239,8 @@ enum Mutant {
                                 ? new FailoverDecision.MarkStandby(s.permit().epoch(), Reason.SWITCHING, "")
                                 : new FailoverDecision.StepDown(s.permit().epoch(), Reason.SWITCHING, "");
             case KEEP_FORK ->
-                d instanceof FailoverDecision.Reclone r
+                (d instanceof FailoverDecision.AwaitDiscard waiting ? waiting.held() : d)
+                                        instanceof FailoverDecision.Reclone r
                                 && s.quorum() instanceof Quorum.Reachable q
                                 && q.holder().isPresent()
                         ? new FailoverDecision.Follow(

@@ -206,8 +206,14 @@ final class Operator {
             estate.world.trace(() -> process.name + " " + decision);
         }
         last = decision;
-        return Optional.of(new Step(
-                seen, decision, acts.apply(mutant.actsOn(basis, runtime().reading()), decision)));
+        if (decision instanceof FailoverDecision.AwaitDiscard waiting && waiting.needsHuman()) {
+            city.storage.asks(waiting.discard());
+        }
+        Optional<String> obstacle = acts.apply(mutant.actsOn(basis, runtime().reading()), decision);
+        if (decision instanceof FailoverDecision.Follow && obstacle.isEmpty()) {
+            estate.copies.followed(city);
+        }
+        return Optional.of(new Step(seen, decision, obstacle));
     }
 
     /** The highest epoch survives in the policy's status, and which quorum the city goes by. */

@@ -196,6 +196,7 @@ final class PatroniPort extends PatroniClient {
         }
         if (!city.estate.mutant.is(Mutant.NO_MEMBER_CLONED)) {
             world().trace(() -> asked.get().name + " is cloned again");
+            city.estate.copies.deletes(asked.get());
             asked.get().wipe();
         }
         return new PatroniAnswer.Answered<>(true);
@@ -231,7 +232,7 @@ final class PatroniPort extends PatroniClient {
                                 : city.estate.cityAt(follow.host()));
             case ConfigPatch.AwaitReceipts(Optional<String> names) -> config.awaiting(names);
             case ConfigPatch.Both both -> changed(changed(config, both.one()), both.other());
-            case ConfigPatch.Nothing _ -> config;
+            case ConfigPatch.Nothing _, ConfigPatch.AllowRewind _ -> config;
             case ConfigPatch.CloseWrites _, ConfigPatch.OpenWrites _ ->
                 throw new IllegalStateException("services are not simulated");
         };

@@ -152,6 +152,7 @@ final class Replication {
 
     private void rewind(Postgres standby, Postgres sender) {
         estate.world.trace(() -> standby.member.name + " at " + standby.log + " is rewound to " + sender.log);
+        estate.copies.rewinds(standby.member);
         standby.rewinding = true;
         standby.stopForRewind();
         Process then = standby.member.process;

@@ -1,5 +1,6 @@
 package dev.siaga.simulation;
 
+import dev.siaga.rules.failover.DiscardPolicy;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Timing;
 import dev.siaga.rules.words.City;
@@ -21,8 +22,10 @@ record Scenario(
         Estate.Failback failback,
         boolean operatorsOnly,
         Estate.Commits commits,
-        boolean alwaysWaitForFence) {
-    static Scenario of(World world, int cities, Estate.Commits commits, boolean alwaysWaitForFence) {
+        boolean alwaysWaitForFence,
+        Discarding discarding) {
+    static Scenario of(
+            World world, int cities, Estate.Commits commits, boolean alwaysWaitForFence, Discarding discarding) {
         boolean small = world.chance(0.75);
         boolean watchdog = world.chance(0.1);
         boolean operatorsOnly = world.chance(0.06);
@@ -35,7 +38,8 @@ record Scenario(
                 !operatorsOnly && world.chance(0.3) ? Estate.Failback.AUTOMATIC : Estate.Failback.MANUAL,
                 operatorsOnly,
                 commits,
-                alwaysWaitForFence);
+                alwaysWaitForFence,
+                discarding);
     }
 
     /** The shortest times that Patroni allows, as in the lab. */
@@ -90,7 +94,8 @@ record Scenario(
                 Estate.OnServicesDown.READ_ONLY,
                 List.of(),
                 commits,
-                alwaysWaitForFence);
+                alwaysWaitForFence,
+                new DiscardPolicy(discarding.mode(), Optional.empty()));
     }
 
     /** How long after the last fault has healed an estate may take to converge. */

@@ -17,6 +17,7 @@ final class SimCity {
     final City city;
     final String beaconKey;
     final SimKube kube;
+    final CityStorage storage;
     final List<Member> members = new ArrayList<>();
     final List<Operator> operators = new ArrayList<>();
     final Balancer balancer = new Balancer(this);
@@ -33,6 +34,7 @@ final class SimCity {
     SimCity(SimEstate estate, int index, Config config) {
         this.estate = estate;
         this.index = index;
+        this.storage = new CityStorage(estate, this);
         this.city = estate.names.get(index);
         this.name = city.name();
         this.beaconKey = Replica.KEY.beaconKey(name);

@@ -23,6 +23,7 @@ final class SimEstate {
     final List<SimCity> cities = new ArrayList<>();
     final List<Member> members = new ArrayList<>();
     final Replication replication;
+    final DataCopies copies = new DataCopies(this);
     final Replica.Parsed parsed = new Replica.Parsed();
     final long stopMargin;
     /** For so long after its promotion a member may answer late, and a watch show a Pod as it was before its Patroni wrote there. */
@@ -50,7 +51,7 @@ final class SimEstate {
         world = new World(seed, trace);
         this.mutant = mutant;
         busy = (seed & 4) != 0;
-        scenario = Scenario.of(world, cityCount, commits, (seed & 0x70) == 0x70);
+        scenario = Scenario.of(world, cityCount, commits, (seed & 0x70) == 0x70, Discarding.of(seed));
         names = scenario.names();
         network = new Network(world, cityCount);
         stopMargin = scenario.timing().stopMargin().toNanos();
@@ -111,7 +112,7 @@ final class SimEstate {
     }
 
     Estate policyIn(SimCity city) {
-        return policies[city.index];
+        return city.storage.approving(policies[city.index]);
     }
 
     void policyIn(SimCity city, Estate policy) {

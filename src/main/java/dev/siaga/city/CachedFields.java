@@ -1,5 +1,6 @@
 package dev.siaga.city;
 
+import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
@@ -29,6 +30,7 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What is kept in memory of watched Pods and Nodes: the parts that Siaga reads. A reader of another part adds it here. */
@@ -83,8 +85,10 @@ final class CachedFields {
     }
 
     private static ObjectMeta written(ObjectMeta kept, ObjectMeta whole) {
-        Optional.ofNullable(whole.getAnnotations().get(MemberRecord.ANNOTATION))
-                .ifPresent(record -> kept.setAnnotations(Map.of(MemberRecord.ANNOTATION, record)));
+        kept.setAnnotations(whole.getAnnotations().entrySet().stream()
+                .filter(note -> note.getKey().equals(MemberRecord.ANNOTATION)
+                        || GuardReport.ANNOTATIONS.contains(note.getKey()))
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
         return kept;
     }
 

@@ -104,6 +104,7 @@ final class FactFinder {
                 known(rights::facts),
                 known(() -> new GuardSight(cluster)
                         .parts(key, local, usable.estate().dryRun())),
+                known(() -> ShippedGuards.facts(cluster, local, usable.estate().discard())),
                 known(patroni::settings),
                 known(() -> patroni.members(usable.local().placing().topologyKey())),
                 credentials(rights),

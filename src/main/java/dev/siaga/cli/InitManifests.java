@@ -37,7 +37,9 @@ final class InitManifests {
                         cities.stream()
                                 .map(city -> cluster(city, cities, any, Optional.ofNullable(found.get(city))))
                                 .collect(Collectors.joining()),
-                        rights(any.namespace(), operators) + grant(any.namespace(), found.values(), operators));
+                        rights(any.namespace(), operators)
+                                + grant(any.namespace(), found.values(), operators)
+                                + ShippedGuards.manifest(any.namespace()));
     }
 
     private static String rights(String namespace, String operators) {

@@ -22,6 +22,8 @@ import picocli.CommandLine.ScopeType;
             StatusCommand.class,
             ExplainCommand.class,
             HistoryCommand.class,
+            LostCommand.class,
+            DiscardCommand.class,
             CostCommand.class,
             DoctorCommand.class,
             SwitchoverCommand.class,

@@ -74,6 +74,12 @@ final class Output {
         out().flush();
     }
 
+    /** Beside the result, so that a program can still read that. */
+    void warn(String text) {
+        spec.commandLine().getErr().println("warning: " + Words.printable(text));
+        spec.commandLine().getErr().flush();
+    }
+
     void text(String text) {
         out().println(text);
         out().flush();

@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * backups and reports. Each field has one writer. It is told to the other cities with the beacon; empty until it was looked at.
  */
 public final class CityAffairs {
+    private final StorageState storage = new StorageState();
     private volatile Optional<Placement> placement = Optional.empty();
     private volatile Map<String, Serving> services = Map.of();
     private volatile ServicesState together = ServicesState.UNKNOWN;
@@ -196,5 +197,9 @@ public final class CityAffairs {
             case DOWN -> Beacon.Services.DOWN;
             case WORKING -> together.reliable() ? Beacon.Services.WORKING : Beacon.Services.FAILING;
         };
+    }
+
+    public StorageState storage() {
+        return storage;
     }
 }

@@ -7,6 +7,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicySpec;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.operator.DurationText;
+import dev.siaga.rules.failover.DiscardPolicy;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Timing;
 import dev.siaga.rules.words.City;
@@ -14,7 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,6 +27,9 @@ import java.util.stream.Collectors;
 public final class EstateMapping {
     /** The annotation of a CityCluster by which a human keeps its city from primacy, in that city's own cluster; its value says who and why. */
     public static final String BARRED = "siaga.dev/barred";
+
+    /** The annotation of a FailoverPolicy by which a human approves one discard in that city; its value is the discard's ID. */
+    public static final String APPROVED = "siaga.dev/approved-discard";
 
     private EstateMapping() {}
 
@@ -45,7 +51,7 @@ public final class EstateMapping {
         }
         try {
             return new Mapped.Usable(
-                    estate(spec, byName, requested(policy), self),
+                    estate(spec, byName, requested(policy), discard(policy), self),
                     local(
                             policy.getMetadata().getNamespace(),
                             byName.get(self.name()),
@@ -94,6 +100,7 @@ public final class EstateMapping {
             FailoverPolicySpec spec,
             Map<String, CityClusterSpec> clusters,
             Optional<Estate.Switchover> requested,
+            DiscardPolicy discard,
             City self) {
         Map<City, Estate.Upstream> upstreams = new HashMap<>();
         spec.cities().forEach(city -> {
@@ -116,7 +123,15 @@ public final class EstateMapping {
                         : Estate.OnServicesDown.READ_ONLY,
                 TrafficMapping.nearest(spec, clusters, self),
                 commits(spec),
-                Boolean.TRUE.equals(spec.fence().alwaysWait()));
+                Boolean.TRUE.equals(spec.fence().alwaysWait()),
+                discard);
+    }
+
+    private static DiscardPolicy discard(FailoverPolicy policy) {
+        String mode = Objects.requireNonNullElse(policy.getSpec().discard(), "Keep");
+        return new DiscardPolicy(
+                DiscardPolicy.Mode.valueOf(mode.toUpperCase(Locale.ROOT)),
+                Optional.ofNullable(policy.getMetadata().getAnnotations()).map(all -> all.get(APPROVED)));
     }
 
     private static Estate.Commits commits(FailoverPolicySpec spec) {

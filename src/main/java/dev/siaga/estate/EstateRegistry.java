@@ -210,6 +210,7 @@ public class EstateRegistry {
                 .ifPresent(kept -> estate.remember(
                         kept.epoch(), Optional.ofNullable(kept.lastHolder()).map(City::new)));
         status.map(FailoverPolicyStatus::quorumID).ifPresent(estate.sight()::remember);
+        status.map(FailoverPolicyStatus::copies).ifPresent(estate.affairs().storage()::recall);
     }
 
     /** Whether its namespace has an older policy, which counts in its place. */

@@ -294,6 +294,7 @@ public final class EstateRuntime {
                 lastReign.primary(permit()),
                 local().slot(),
                 streams.streams(evidence(), sight.holderLost(ways)),
-                seen.starts().starts(evidence()));
+                seen.starts().starts(evidence()),
+                affairs.storage().known());
     }
 }

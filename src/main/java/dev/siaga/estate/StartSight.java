@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Which of the city's members Patroni can't start, and since when. */
@@ -22,6 +23,7 @@ public final class StartSight {
     private final ReplayCheck replay;
     private Optional<Instant> turnedAt = Optional.empty();
     private Optional<String> olderData = Optional.empty();
+    private OptionalLong startingSince = OptionalLong.empty();
 
     StartSight(OperatorClock clock) {
         this.clock = clock;
@@ -52,6 +54,9 @@ public final class StartSight {
 
     /** Failures count only beside a leader that works: without one Patroni can't rewind, which may be all it takes. */
     synchronized void seen(Evidence looked) {
+        startingSince = Starts.noneStarts(looked)
+                ? OptionalLong.of(startingSince.orElse(clock.nanoTime()))
+                : OptionalLong.empty();
         for (Member member : looked.members()) {
             if (member instanceof Member.Running) {
                 ranAt.put(member.name(), clock.now());
@@ -89,6 +94,9 @@ public final class StartSight {
                         .toList(),
                 broken,
                 replay.replaying(last),
-                olderData);
+                olderData,
+                startingSince.isPresent()
+                        ? Duration.ofNanos(clock.nanoTime() - startingSince.getAsLong())
+                        : Duration.ZERO);
     }
 }

@@ -10,6 +10,7 @@ import dev.siaga.city.Recloning;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.quorum.Moves;
+import dev.siaga.rules.failover.DiscardGate;
 import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
@@ -144,7 +145,9 @@ class FailoverActs {
             case FailoverDecision.TellSeal _ ->
                 unless(primacy.tell(estate), "the quorum did not take what this city says");
             case FailoverDecision.NameLeader n -> orders.lead(estate, n.member());
-            case FailoverDecision.Reinitialize r -> orders.reinitialize(estate, r.member());
+            case FailoverDecision.Reinitialize r -> reinitialize(estate, r);
+            case FailoverDecision.AwaitDiscard a -> whileHeld(estate, a.held());
+            case FailoverDecision.AllowRewind a -> changes.make(estate, ConfigPatch.allowRewind(a.id()));
             case FailoverDecision.Restart r -> orders.restart(estate, r.member());
             case MarkStandby m ->
                 unless(
@@ -184,11 +187,39 @@ class FailoverActs {
         f.divergence().ifPresent(estate.streams().stalls()::turns);
         return loss.beforeRewind(estate, f.epoch(), f.divergence())
                 .or(() -> unless(standingBy.mayTurn(estate), ANOTHER_WROTE))
+                .or(() -> estate.permit() instanceof Permit.Recloning begun
+                        ? deleteBeforeFollowing(estate, begun)
+                        : Optional.empty())
                 .or(() -> StreamEnd.takeBack(estate, basis))
                 .or(() -> standBehind(estate, f.upstream(), f.slot()));
     }
 
-    /** First nobody may hold the lock; the data goes only when the city has turned to the new primary, which the next decisions see to. */
+    /** A member that followed the new primary would overwrite the WAL on a volume that is to be retained. */
+    private Optional<String> deleteBeforeFollowing(EstateRuntime estate, Permit.Recloning begun) {
+        return estate.evidence().receivesNothing()
+                ? recloning.deleteOld(estate, begun.until())
+                : streamEnd.silence(estate).or(() -> Optional.of("its members stop receiving before they are deleted"));
+    }
+
+    /** Whoever is asked to approve wants to know how much would be lost. */
+    private Optional<String> whileHeld(EstateRuntime estate, FailoverDecision held) {
+        if (estate.reading().heldBy(estate.self()).isPresent()) {
+            serving(estate, estate.permit().epoch());
+        }
+        return switch (held) {
+            case Follow f -> loss.beforeRewind(estate, f.epoch(), f.divergence());
+            case FailoverDecision.Reclone r -> loss.beforeRewind(estate, r.epoch(), r.divergence());
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> reinitialize(EstateRuntime estate, FailoverDecision.Reinitialize r) {
+        return DiscardGate.keepsVolume(estate.snapshot(estate.clock().now()), r)
+                ? MemberOrders.cloned(estate, r.member(), recloning.replace(estate, r.member()))
+                : orders.reinitialize(estate, r.member());
+    }
+
+    /** First nobody may hold the lock. The next decisions delete the data, and have the city follow the new primary. */
     private Optional<String> reclone(EstateRuntime estate, FailoverDecision.Reclone r) {
         boolean begun = estate.permit() instanceof Permit.Recloning;
         Optional<String> obstacle = loss.beforeRewind(estate, r.epoch(), r.divergence())
@@ -196,9 +227,10 @@ class FailoverActs {
         if (obstacle.isPresent() || !begun) {
             return obstacle;
         }
-        return recloning
-                .advance(estate, r.olderThan())
-                .or(() -> unless(standingBy.recloned(estate, r.epoch()), ANOTHER_WROTE));
+        return recloning.deleteOld(estate, r.olderThan()).or(() -> {
+            recloning.forgetCluster(estate.local());
+            return unless(standingBy.recloned(estate, r.epoch()), ANOTHER_WROTE);
+        });
     }
 
     /** First the quorum knows of the move, then the API server, and only then the database stops: so nobody has to wait for either while no city writes. */

@@ -57,7 +57,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private static final Duration LATER = Duration.ofSeconds(5);
 
     private final EstateRegistry estates;
-    private final FailoverActs acts;
+    private final GatedActs acts;
     private final PolicyDeletion deletion;
     private final QuorumReader reader;
     private final TrafficSlices traffic;
@@ -70,7 +70,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
 
     FailoverPolicyReconciler(
             EstateRegistry estates,
-            FailoverActs acts,
+            GatedActs acts,
             PolicyDeletion deletion,
             QuorumReader reader,
             TrafficSlices traffic,

@@ -32,7 +32,11 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniNotes 
 
     /** Has it cloned again. */
     Optional<String> reinitialize(EstateRuntime estate, String name) {
-        Optional<String> obstacle = order(estate, name, patroni::reinitialize);
+        return cloned(estate, name, order(estate, name, patroni::reinitialize));
+    }
+
+    /** Remembers the clone, unless something stood in its way. */
+    static Optional<String> cloned(EstateRuntime estate, String name, Optional<String> obstacle) {
         if (obstacle.isEmpty()) {
             estate.looks().starts().cloned(name);
             estate.streams().stalls().cloned(name);

@@ -60,6 +60,7 @@ final class MoveHistory {
                 nullable(m.divergedBytes()),
                 m.lastCommit().filter(_ -> diverged).map(Instant::toString).orElse(null),
                 m.divergedUntil().filter(_ -> diverged).map(Instant::toString).orElse(null),
+                m.transactions().map(Move.Transactions::count).orElse(null),
                 links.trace().orElse(null),
                 links.incident().or(() -> incidentBefore).orElse(null));
     }

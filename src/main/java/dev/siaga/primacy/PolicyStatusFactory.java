@@ -57,6 +57,8 @@ final class PolicyStatusFactory {
                 null,
                 null,
                 null,
+                null,
+                before.map(FailoverPolicyStatus::copies).orElse(null),
                 List.of(
                         conditions.of("Ready", false, "Invalid", message),
                         conditions.of("Valid", false, "Invalid", message)));
@@ -100,9 +102,12 @@ final class PolicyStatusFactory {
                 replication
                         .map(now -> now.told(before.map(FailoverPolicyStatus::replication)))
                         .orElse(null),
+                DiscardStatus.pending(s, decision).orElse(null),
+                DiscardStatus.copies(estate).orElse(null),
                 Stream.of(
                                 conditions.stream(),
                                 ReplicationStatus.condition(known, replication, s).stream(),
+                                DiscardStatus.condition(known, decision).stream(),
                                 dns.apply(known).stream())
                         .flatMap(Function.identity())
                         .toList());
@@ -253,7 +258,8 @@ final class PolicyStatusFactory {
                     FailoverDecision.CloseWrites _,
                     FailoverDecision.Note _,
                     FailoverDecision.Restart _ -> "Primary";
-            case FailoverDecision.OpenWrites _, FailoverDecision.Reinitialize _ ->
+            case FailoverDecision.AwaitDiscard waiting -> phase(s, waiting.held());
+            case FailoverDecision.OpenWrites _, FailoverDecision.Reinitialize _, FailoverDecision.AllowRewind _ ->
                 s.permit() instanceof Permit.Primary ? "Primary" : "Standby";
             case FailoverDecision.StepDown _, FailoverDecision.Expel _, FailoverDecision.Release _ -> "Fencing";
             case FailoverDecision.AwaitFence _ -> "AwaitingFence";

@@ -10,7 +10,6 @@ import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
-import dev.siaga.quorum.QuorumDocuments.MoveDocument;
 import dev.siaga.rules.failover.Divergence;
 import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Evidence;
@@ -65,7 +64,9 @@ public class Moves {
                         .orElse(null),
                 null,
                 null,
-                loss instanceof Loss.Unknown unknown ? LossBound.of(unknown) : null);
+                loss instanceof Loss.Unknown unknown ? LossBound.of(unknown) : null,
+                null,
+                null);
         return put(estate, move);
     }
 
@@ -160,6 +161,15 @@ public class Moves {
                 .ifPresent(at -> etcd.applied(
                         Txn.when(at.unchanged(estate.key()))
                                 .then(put(estate, at.move().diverged(exact))),
+                        estate.patience()));
+    }
+
+    /** Notes the transactions that only this city had committed when it lost primacy to that epoch. */
+    public void listed(EstateRuntime estate, long epoch, Move.Transactions lost) {
+        stored(estate, epoch)
+                .ifPresent(at -> etcd.applied(
+                        Txn.when(at.unchanged(estate.key()))
+                                .then(put(estate, at.move().listed(lost))),
                         estate.patience()));
     }
 

@@ -61,6 +61,8 @@ public final class NamesStatus {
                         ? null
                         : names.records().stream().map(NamesStatus::told).toList(),
                 status.replication(),
+                status.discard(),
+                status.copies(),
                 Stream.concat(status.conditions().stream(), Stream.of(told)).toList());
     }
 

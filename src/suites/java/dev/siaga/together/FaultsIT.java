@@ -18,6 +18,7 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.lab.estate.RefusedServiceIT",
             "dev.siaga.lab.estate.PromotionUnderWayIT",
             "dev.siaga.lab.estate.LineageIT",
+            "dev.siaga.lab.estate.LostRowsIT",
             "dev.siaga.lab.estate.StaleTimelineIT",
             "dev.siaga.lab.estate.FrozenIT",
             "dev.siaga.lab.estate.SoundnessIT",

@@ -162,7 +162,7 @@ class AdmissionIT {
                 createIn(newNamespace(Path.of("defaults")), load(file).getFirst());
 
         assertEquals(
-                "{cities=[jakarta, bandung, surabaya], coolDown=10m, databaseDownAfter=30s, dryRun=false,"
+                "{cities=[jakarta, bandung, surabaya], coolDown=10m, databaseDownAfter=30s, discard=Keep, dryRun=false,"
                         + " failback=Manual, fence={alwaysWait=false, stopMargin=2s, watchdogRequired=false},"
                         + " lease={duration=15s, margin=2s, renewEvery=3s}, onReplicasLost=Wait, onRpoBreach=Hold,"
                         + " onServicesDown=ReadOnly,"

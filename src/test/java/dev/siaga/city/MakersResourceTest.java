@@ -21,14 +21,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A Patroni cluster whose configuration Percona's operator writes from its resource. */
 @EnableKubernetesMockClient(crud = true, https = false)
@@ -114,19 +111,6 @@ class MakersResourceTest {
                         estate.local(), Maker.PERCONA, ConfigPatch.promote().document()));
 
         assertTrue(config().standbyCluster().isEmpty());
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "data-orders-db-0, orders-db-0, true",
-        "logs-orders-db-0, orders-db-0, false",
-        "orders-main-abcd-pgdata, orders-main-abcd-0, true",
-        "orders-main-abcd-pgwal, orders-main-abcd-0, true",
-        "orders-main-wxyz-pgdata, orders-main-abcd-0, false",
-        "orders-main-abcd-notes, orders-main-abcd-0, false"
-    })
-    void the_claims_of_a_members_data_are_known_whoever_made_them(String claim, String pod, boolean data) {
-        assertEquals(data, Recloning.holdsData(claim, pod, List.of("data", "pgdata")));
     }
 
     private GenericKubernetesResource resource() {

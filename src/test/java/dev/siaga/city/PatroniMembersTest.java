@@ -63,7 +63,7 @@ class PatroniMembersTest {
         var recloning = new Recloning(client, members(pod(Map.of())), null);
 
         String obstacle =
-                recloning.advance(GivenEstate.at(OperatorClock.SYSTEM), NOON).orElseThrow();
+                recloning.deleteOld(GivenEstate.at(OperatorClock.SYSTEM), NOON).orElseThrow();
 
         assertTrue(obstacle.startsWith("db-0 carries the label cluster-name=orders-db, and Patroni has noted"));
         assertEquals(0, server.getRequestCount());
@@ -72,7 +72,7 @@ class PatroniMembersTest {
     /** The watch of Pods may be behind, and the StatefulSet has made the next one already. */
     @Test
     void a_clone_deletes_only_the_pod_that_it_has_seen() throws InterruptedException {
-        new Recloning(client, members(pod(NOTED)), null).advance(GivenEstate.at(OperatorClock.SYSTEM), NOON);
+        new Recloning(client, members(pod(NOTED)), null).deleteOld(GivenEstate.at(OperatorClock.SYSTEM), NOON);
 
         String options = server.getLastRequest().getUtf8Body();
         assertTrue(options.contains("\"preconditions\":{\"uid\":\"7\"}"), options);

@@ -273,7 +273,7 @@ class CliIT extends TwoCities {
         List<HasMetadata> objects = city.client()
                 .load(new java.io.ByteArrayInputStream(written.out().getBytes(StandardCharsets.UTF_8)))
                 .items();
-        assertEquals(5, objects.size());
+        assertEquals(6, objects.size());
         objects.forEach(object -> city.client().resource(object).dryRun(true).create());
         assertRefused("an odd number of cities", "init", "shop", "--city", "jakarta,bandung", "-n", "default");
         assertRefused("no Patroni keeps its configuration", "init", "shop", "--city", "a,b,c", "-n", "kube-system");

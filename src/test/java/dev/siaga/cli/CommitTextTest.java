@@ -60,6 +60,8 @@ class CommitTextTest {
                 null,
                 null,
                 new Replication("Synchronous", List.of("bandung"), wait),
+                null,
+                null,
                 List.of(condition));
         return CommitText.of(status, NOON);
     }

@@ -72,7 +72,8 @@ public final class GivenEstate {
                 "Manual",
                 "10m",
                 false,
-                null));
+                null,
+                "Keep"));
         return policy;
     }
 

@@ -141,6 +141,7 @@ class NameMappingTest {
                         List.of(
                                 new PublicNames.Name("db.example.org", "Primary", null, null),
                                 new PublicNames.Name("ro.example.org", "Readers", null, null),
-                                new PublicNames.Name("api.jakarta.example.org", "Service", "api", "jakarta"))));
+                                new PublicNames.Name("api.jakarta.example.org", "Service", "api", "jakarta"))),
+                "Keep");
     }
 }

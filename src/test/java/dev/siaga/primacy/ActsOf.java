@@ -24,6 +24,7 @@ public final class ActsOf {
                 replica.recloning(),
                 replica.adoptions(),
                 replica.notes());
-        return (basis, decision) -> acts.perform(replica.runtime(), basis, decision);
+        var gated = new GatedActs(acts, replica.inspector(), replica.members(), replica.moves());
+        return (basis, decision) -> gated.perform(replica.runtime(), basis, decision);
     }
 }

@@ -8,6 +8,7 @@ import dev.siaga.city.NoNodes;
 import dev.siaga.city.PatroniMembers;
 import dev.siaga.city.PatroniNotes;
 import dev.siaga.city.Recloning;
+import dev.siaga.city.StorageInspector;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.city.WayWatcher;
 import dev.siaga.estate.CitySight;
@@ -27,10 +28,12 @@ import dev.siaga.quorum.QuorumDocuments.HolderDocument;
 import dev.siaga.quorum.QuorumParser;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.Sessions;
+import dev.siaga.rules.failover.Discard;
 import dev.siaga.rules.failover.EpochRecord;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.Storage;
 import dev.siaga.rules.traffic.NamePlan;
 import dev.siaga.rules.traffic.RouteSight;
 import dev.siaga.rules.words.City;
@@ -76,7 +79,11 @@ public final class Replica {
 
         void bindGuard();
 
-        Optional<String> makeAnew(Instant olderThan);
+        Optional<String> deleteOld(Instant olderThan);
+
+        void replace(String member);
+
+        Storage.Inspection inspect(Discard discard, boolean make);
 
         void forgetCluster();
 
@@ -113,6 +120,7 @@ public final class Replica {
     private final VanishedPods vanished;
     private final PatroniMembers members;
     private final Recloning recloning;
+    private final StorageInspector inspector;
     private final Adoptions adoptions = new Adoptions();
     private boolean renewing;
 
@@ -129,6 +137,7 @@ public final class Replica {
         vanished = new VanishedPods(clock::nanoTime);
         members = new StandIns.Members(api, vanished);
         recloning = new StandIns.ByCaller(members, api);
+        inspector = new StandIns.Inspected(members, api);
         guard = new StandIns.Bound(api);
         Permits permits = new StandIns.StoredPermits(api);
         sessions = new StandIns.StoredSessions(etcd, api, clock);
@@ -180,6 +189,10 @@ public final class Replica {
 
     public Recloning recloning() {
         return recloning;
+    }
+
+    StorageInspector inspector() {
+        return inspector;
     }
 
     public void podDeleted(Pod last) {

@@ -7,6 +7,7 @@ import dev.siaga.city.PatroniMembers;
 import dev.siaga.city.PatroniNotes;
 import dev.siaga.city.PodSelection;
 import dev.siaga.city.Recloning;
+import dev.siaga.city.StorageInspector;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
@@ -17,8 +18,10 @@ import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.quorum.Sessions;
+import dev.siaga.rules.failover.Discard;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.Storage;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -176,8 +179,28 @@ final class StandIns {
         }
 
         @Override
-        public Optional<String> advance(EstateRuntime estate, Instant olderThan) {
-            return api.makeAnew(olderThan);
+        public Optional<String> deleteOld(EstateRuntime estate, Instant olderThan) {
+            return api.deleteOld(olderThan);
+        }
+
+        @Override
+        public Optional<String> replace(EstateRuntime estate, String member) {
+            api.replace(member);
+            return Optional.empty();
+        }
+    }
+
+    static final class Inspected extends StorageInspector {
+        private final Replica.Api api;
+
+        Inspected(PatroniMembers members, Replica.Api api) {
+            super(null, members, null);
+            this.api = api;
+        }
+
+        @Override
+        public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean make) {
+            return api.inspect(discard, make);
         }
     }
 

@@ -122,7 +122,7 @@ class EarlierDocumentsTest {
             case "holder" -> QuorumDocuments.HolderDocument.class;
             case "epoch" -> QuorumDocuments.EpochDocument.class;
             case "beacon" -> BeaconDocument.class;
-            default -> QuorumDocuments.MoveDocument.class;
+            default -> MoveDocument.class;
         };
     }
 

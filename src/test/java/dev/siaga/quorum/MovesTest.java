@@ -23,7 +23,6 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.quorum.QuorumDocuments.MoveDocument;
 import dev.siaga.rules.failover.Divergence;
 import dev.siaga.rules.failover.Loss;
 import dev.siaga.rules.failover.Lsn;

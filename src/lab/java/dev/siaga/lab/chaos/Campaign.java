@@ -2,6 +2,7 @@ package dev.siaga.lab.chaos;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.Progress;
+import dev.siaga.lab.estate.KeptCopies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,6 +124,7 @@ final class Campaign implements AutoCloseable {
         while (Instant.now().isBefore(end)) {
             var primary = stage.whole();
             if (primary.isPresent()) {
+                KeptCopies.remove(stage.lab());
                 return primary.get();
             }
             Thread.sleep(LOOK_EVERY_MILLIS);

@@ -103,6 +103,7 @@ abstract class FaultScenario {
     @BeforeEach
     void whole(TestInfo scenario) {
         old = running.settle();
+        KeptCopies.remove(lab());
         running.awaitWrites(City.ALL, toHeal());
         epoch = running.policies().epoch();
         handovers = running.judges().probe().handovers().size();

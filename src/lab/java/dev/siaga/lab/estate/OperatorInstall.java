@@ -110,8 +110,10 @@ public final class OperatorInstall {
 
     private static Path estate(Lab lab, Maker maker, Path file, Template... parts) {
         var cities = lab.everyCity();
+        // Other makers' Pods have no guards, so Siaga would ask before each rewind.
+        var discard = maker == Maker.MANIFESTS ? "Keep" : "Delete";
         var text = POLICY.filled(Map.of(
-                        "cities", names(cities), "first", cities.getFirst().name()))
+                        "cities", names(cities), "first", cities.getFirst().name(), "discard", discard))
                 + cities.stream()
                         .map(city -> CITY.filled(wordsOf(lab, maker, city, parts)))
                         .collect(Collectors.joining());

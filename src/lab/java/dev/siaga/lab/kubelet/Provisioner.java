@@ -18,7 +18,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Makes a local folder for each claim of the storage classes {@code lab}, which stays on the Node that the scheduler chose, and {@code lab-network},
- * which every Node of the city can mount. The folder outlives Pods and kubelets; with the reclaim policy Delete it goes when its claim goes.
+ * which every Node of the city can mount. The folder outlives Pods and kubelets; it goes with its claim only if somebody sets its reclaim policy to Delete.
  */
 final class Provisioner {
     private static final Logger LOG = Logger.getLogger(Provisioner.class);
@@ -27,6 +27,10 @@ final class Provisioner {
     private static final String NAME = "siaga.dev/lab";
     private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+
+    /** As the install guide asks for. */
+    private static final String RECLAIM = "Retain";
+
     private static final long RESYNC_MILLIS = 10_000;
 
     private final Machine machine;
@@ -54,7 +58,7 @@ final class Provisioner {
                         .endMetadata()
                         .withProvisioner(NAME)
                         .withVolumeBindingMode("WaitForFirstConsumer")
-                        .withReclaimPolicy("Delete")
+                        .withReclaimPolicy(RECLAIM)
                         .build())
                 .fieldManager("provisioner")
                 .forceConflicts()
@@ -95,7 +99,7 @@ final class Provisioner {
                 .endMetadata()
                 .withNewSpec()
                 .withStorageClassName(claim.getSpec().getStorageClassName())
-                .withPersistentVolumeReclaimPolicy("Delete")
+                .withPersistentVolumeReclaimPolicy(RECLAIM)
                 .withAccessModes(claim.getSpec().getAccessModes())
                 .withCapacity(claim.getSpec().getResources().getRequests())
                 .withVolumeMode("Filesystem")

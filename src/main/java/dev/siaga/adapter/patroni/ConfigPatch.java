@@ -42,6 +42,11 @@ public sealed interface ConfigPatch {
         return new AwaitReceipts(names);
     }
 
+    /** Let the guard that waits under this ID rewind its member without a copy of the WAL. */
+    static ConfigPatch allowRewind(String id) {
+        return new AllowRewind(id);
+    }
+
     /** Both changes at once. */
     default ConfigPatch and(ConfigPatch other) {
         return new Both(this, other);
@@ -115,6 +120,13 @@ public sealed interface ConfigPatch {
             }
             parameters.putNull("synchronous_standby_names");
             return document.putNull(RECEIPTS);
+        }
+    }
+
+    record AllowRewind(String id) implements ConfigPatch {
+        @Override
+        public ObjectNode document() {
+            return JsonNodeFactory.instance.objectNode().put("siaga_rewind", id);
         }
     }
 

@@ -56,6 +56,13 @@ public record MemberRecord(String state, OptionalLong timeline) {
                 .isPresent();
     }
 
+    /** Whether its tags let Patroni make it primary. They stay there while its database is down. */
+    public static boolean promotable(Map<String, String> annotations) {
+        return read(annotations, text -> Fields.parse(text).object("tags"))
+                .map(Parsing::promotable)
+                .orElse(true);
+    }
+
     /** Where its PostgreSQL listens. */
     public static OptionalInt databasePort(Map<String, String> annotations) {
         return read(annotations, text -> Fields.parse(text).text("conn_url"))

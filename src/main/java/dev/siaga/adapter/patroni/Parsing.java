@@ -60,7 +60,7 @@ final class Parsing {
      * As Patroni itself reads them: the tag nofailover where it is given, else a priority of no more than zero. People write tags; one that makes
      * no sense must not hide the member.
      */
-    private static boolean promotable(Fields tags) {
+    static boolean promotable(Fields tags) {
         try {
             return tags.has("nofailover")
                     ? !tags.looseFlag("nofailover")

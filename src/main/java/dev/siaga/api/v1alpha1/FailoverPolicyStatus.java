@@ -67,8 +67,15 @@ public record FailoverPolicyStatus(
                 "For whom commits wait now, whatever the spec asks for; absent while the quorum can't be asked.")
         Replication replication,
 
+        @JsonPropertyDescription("Data that Siaga would rewind or delete in this city; absent unless that waits.")
+        PendingDiscard discard,
+
         @JsonPropertyDescription(
-                "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters can be worked with. QuorumReachable. QuorumSound: the quorum's members answer, have space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: this city's fence is sound. FreezeCovered: members of this city that freeze are ended before another may be promoted, even when the operator is dead. PromotionCovered: so are promotions that are under way when this city loses primacy. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. NamesPublished, while spec.publicNames asks for any: what this city is to publish stands in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
+                "The copies that were kept in this city before data was rewound or deleted, newest first.")
+        List<KeptCopy> copies,
+
+        @JsonPropertyDescription(
+                "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters can be worked with. QuorumReachable. QuorumSound: the quorum's members answer, have space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: this city's fence is sound. FreezeCovered: members of this city that freeze are ended before another may be promoted, even when the operator is dead. PromotionCovered: so are promotions that are under way when this city loses primacy. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. DiscardPending, while a rewind or a deletion of data waits. NamesPublished, while spec.publicNames asks for any: what this city is to publish stands in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
         List<Condition> conditions) {
 
     /** For whom commits wait. */
@@ -145,7 +152,7 @@ public record FailoverPolicyStatus(
     /** One decision: what, why, and what comes next. */
     public record Decision(
             @JsonPropertyDescription(
-                    "The act: Hold, AwaitFence, Contend, Promote, Serve, CloseWrites, OpenWrites, Demote, Note, CallOff, StepDown, Expel, Release, Follow, Reclone, MarkStandby, CloneAnew, AwaitReceipts, WriteReceipts, StopReceiving, TellSeal, NameLeader, Reinitialize or Restart.")
+                    "The act: Hold, AwaitFence, Contend, Promote, Serve, CloseWrites, OpenWrites, Demote, Note, CallOff, StepDown, Expel, Release, Follow, Reclone, MarkStandby, CloneAnew, AwaitReceipts, WriteReceipts, StopReceiving, TellSeal, NameLeader, Reinitialize, Restart, AwaitDiscard or AllowRewind.")
             String action,
 
             @JsonPropertyDescription("One word for why.") String reason,
@@ -207,6 +214,10 @@ public record FailoverPolicyStatus(
             @JsonPropertyDescription(
                     "When the last transaction in those bytes was committed, by the old primary's clock (RFC 3339).")
             String divergedUntil,
+
+            @JsonPropertyDescription(
+                    "How many transactions only the old primary had committed; absent until its WAL is kept. kubectl siaga lost lists them.")
+            Long lostTransactions,
 
             @JsonPropertyDescription("The move's OpenTelemetry trace, where this city's operator sends traces.")
             String traceID,

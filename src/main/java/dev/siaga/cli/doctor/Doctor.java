@@ -36,6 +36,7 @@ public final class Doctor {
                         facts.members().judged("members", members -> PatroniChecks.members(members)),
                         NameChecks.of(facts, others),
                         DatabaseChecks.of(facts),
+                        facts.guards().judged("guards", guards -> GuardChecks.of(guards, facts.owner())),
                         facts.members()
                                 .judged(
                                         "placement",

@@ -25,6 +25,7 @@ public record Facts(
         Known<Operator> operator,
         Known<Rights> rights,
         Known<List<GuardPart>> guard,
+        Known<Guards> guards,
         Known<Settings> settings,
         Known<List<Member>> members,
         List<Credentials> credentials,
@@ -97,6 +98,18 @@ public record Facts(
         /** Deleted, unless the source is another database. */
         GUARDED
     }
+
+    /**
+     * The guards in the database's Pods.
+     *
+     * @param wanted whether the policy says {@code discard: Keep}
+     * @param configured whether Patroni's dynamic configuration runs guard-rewind.sh
+     * @param outdated whether their ConfigMap has other programs than this version ships
+     * @param unmounted the members that neither mount that ConfigMap nor have run the guards
+     * @param unproven the members in which no guards that keep WAL have run
+     */
+    public record Guards(
+            boolean wanted, boolean configured, boolean outdated, List<String> unmounted, List<String> unproven) {}
 
     /** Patroni's dynamic configuration. */
     public record Settings(

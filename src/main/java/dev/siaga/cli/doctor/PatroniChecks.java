@@ -90,7 +90,7 @@ final class PatroniChecks {
     }
 
     private static Optional<Finding> failedRewind(Facts.Settings settings, Facts.Owner owner) {
-        String mount = "mount guard-rewind.sh of the samples into every member, as a program; then ";
+        String mount = "mount guard-rewind.sh of the ConfigMap siaga-guards into every member, as a program; then ";
         String guard = "postgresql.bin_name.pg_rewind: PATH/guard-rewind.sh";
         return switch (settings.failedRewind()) {
             case KEPT ->

@@ -92,6 +92,24 @@ final class EstateCauses {
                         List.of(seen.self().name())));
     }
 
+    static String discardKey(EstateKey estate, Snapshot seen) {
+        return "discard/%s/%s".formatted(seen.self(), estate.policy());
+    }
+
+    static Optional<Cause> discard(EstateKey estate, Snapshot seen, FailoverDecision decision) {
+        return decision instanceof FailoverDecision.AwaitDiscard waiting && waiting.needsHuman()
+                ? Optional.of(cause(
+                        estate,
+                        seen,
+                        discardKey(estate, seen),
+                        "Data of %s in %s must go: a human must decide".formatted(estate.policy(), seen.self()),
+                        waiting.message(),
+                        Severity.SEV3,
+                        Optional.empty(),
+                        List.of(seen.self().name())))
+                : Optional.empty();
+    }
+
     static String commitsKey(EstateKey estate, Snapshot seen) {
         return "commits/%s/%s".formatted(seen.self(), estate.policy());
     }

@@ -41,6 +41,12 @@ public class EstateIncidents {
         causes.follow(estate, EstateCauses.quorumKey(name, seen), EstateCauses.quorum(name, seen), silentAfter, now);
         causes.follow(estate, EstateCauses.fenceKey(name, seen), EstateCauses.fence(name, seen), unsoundAfter, now);
         causes.follow(estate, EstateCauses.commitsKey(name, seen), EstateCauses.commits(name, seen), silentAfter, now);
+        causes.follow(
+                estate,
+                EstateCauses.discardKey(name, seen),
+                EstateCauses.discard(name, seen, decision),
+                silentAfter,
+                now);
         Optional<Cause> held = EstateCauses.held(name, seen, decision);
         Duration patience = patience(Standstill.of(seen, decision));
         EstateCauses.heldKeys(name, seen)

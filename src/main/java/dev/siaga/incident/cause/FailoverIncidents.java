@@ -139,6 +139,13 @@ public class FailoverIncidents {
 
     /** What the old primary alone had, once it has come back and told; one move always tells it in the same words. */
     static Optional<String> observation(City self, Move move) {
+        if (failover(self, move)
+                && move.transactions().filter(lost -> lost.count() > 0).isPresent()) {
+            Move.Transactions lost = move.transactions().get();
+            return Optional.of(
+                    "%s alone had committed %d transactions%s: %s. Its WAL is kept; kubectl siaga lost --epoch %d lists them there"
+                            .formatted(from(move), lost.count(), whose(move), lost.rows(), move.epoch()));
+        }
         if (!failover(self, move) || !move.reported()) {
             return Optional.empty();
         }

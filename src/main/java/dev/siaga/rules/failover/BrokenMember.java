@@ -16,9 +16,7 @@ final class BrokenMember {
     private BrokenMember() {}
 
     static Optional<FailoverDecision> toClone(Snapshot s, Quorum.Reachable q) {
-        if (!mayGo(s, q)) {
-            return Optional.empty();
-        }
+
         Duration patience = s.estate().timing().recoveryTime();
         return moved(s, q)
                 .flatMap(moved -> s.starts().failing().stream()
@@ -28,24 +26,6 @@ final class BrokenMember {
                                 .isEmpty())
                         .findFirst()
                         .map(BrokenMember::reinitialize));
-    }
-
-    /** Whether any data of this city may be deleted now. */
-    static boolean mayGo(Snapshot s, Quorum.Reachable q) {
-        return !s.estate().paused() && s.evidence().unpaused() && keptElsewhere(s, q);
-    }
-
-    /** Beside this city's leader, another city has the data. */
-    private static boolean keptElsewhere(Snapshot s, Quorum.Reachable q) {
-        if (!q.holds(s.self())) {
-            return q.holderWrites()
-                    && !OtherDatabase.differsFromHolder(q, s.evidence().systemIdentifier());
-        }
-        return q.beacons().values().stream()
-                .filter(b -> !OtherDatabase.differ(s.evidence().systemIdentifier(), b.systemIdentifier()))
-                .anyMatch(b -> b.role() == Beacon.Role.STANDBY
-                        && b.healthy() > 0
-                        && b.permitEpoch() == s.permit().epoch());
     }
 
     /** When this city came to the present epoch. The first one began with no move. */

@@ -27,7 +27,8 @@ public record Estate(
         OnServicesDown onServicesDown,
         List<City> nearest,
         Commits commits,
-        boolean alwaysWaitForFence) {
+        boolean alwaysWaitForFence,
+        DiscardPolicy discard) {
 
     /** For whom a commit waits before it is acknowledged. */
     public enum Commits {

@@ -22,7 +22,7 @@ public final class FailoverDecider {
     private FailoverDecider() {}
 
     public static FailoverDecision decide(Snapshot s) {
-        return UpstreamDown.insteadOf(s, Restraint.hold(s, freely(s)));
+        return UpstreamDown.insteadOf(s, DiscardGate.apply(s, Restraint.hold(s, freely(s))));
     }
 
     private static FailoverDecision freely(Snapshot s) {
@@ -143,6 +143,7 @@ public final class FailoverDecider {
                     .or(() -> record.flatMap(r -> PlannedMove.requested(s, q, r)))
                     .or(() -> record.flatMap(r -> ServicesDown.move(s, q, r)))
                     .or(() -> record.flatMap(r -> Receiving.serving(s, q, r)))
+                    .or(() -> DiscardGate.waitingRewind(s))
                     .or(() -> BrokenMember.toClone(s, q))
                     .or(() -> RemovedWal.ofReplica(s, q))
                     .or(() -> record.map(r -> ServicesDown.serve(s, q, r)))
@@ -226,7 +227,7 @@ public final class FailoverDecider {
                     Reason.AWAITING_NEW_PRIMARY,
                     h.city() + " has won epoch " + h.epoch() + ": waiting until it accepts writes");
         }
-        return Rejoin.stranded(s, q, h)
+        return StalledStart.toClone(s, q, h)
                 .or(() -> Rejoin.obstacle(s, q))
                 .or(() -> Rejoin.fork(s, q, h))
                 .orElseGet(() -> new Follow(
@@ -251,6 +252,7 @@ public final class FailoverDecider {
                             .or(() -> StandbySlot.change(s, h))
                             .or(() -> Receiving.standingBy(s, q))
                             .or(() -> ServicesDown.leftClosed(s))
+                            .or(() -> DiscardGate.waitingRewind(s))
                             .or(() -> BrokenMember.toClone(s, q))
                             .or(() -> RemovedWal.ofCity(s, q, h))
                             .or(() -> RemovedWal.ofReplica(s, q))

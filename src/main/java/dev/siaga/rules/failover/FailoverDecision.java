@@ -43,6 +43,8 @@ public sealed interface FailoverDecision {
             case NameLeader _ -> "NameLeader";
             case Reinitialize _ -> "Reinitialize";
             case Restart _ -> "Restart";
+            case AwaitDiscard _ -> "AwaitDiscard";
+            case AllowRewind _ -> "AllowRewind";
         };
     }
 
@@ -140,6 +142,21 @@ public sealed interface FailoverDecision {
     /** Have Patroni restart the database of this replica. */
     record Restart(String member, Reason reason, String message) implements FailoverDecision {}
 
+    /**
+     * A decision that destroys data waits at the {@link DiscardGate}.
+     *
+     * @param copies whether the copies are to be made now
+     */
+    record AwaitDiscard(FailoverDecision held, Discard discard, boolean copies, Reason reason, String message)
+            implements FailoverDecision {
+        public boolean needsHuman() {
+            return reason == Reason.AWAITING_APPROVAL || reason == Reason.DISCARD_REFUSED;
+        }
+    }
+
+    /** Let this member's guard go on with a rewind, though it can't copy the WAL. */
+    record AllowRewind(String member, String id, Reason reason, String message) implements FailoverDecision {}
+
     /** True when the act changes the quorum or the permit, so that the next decision can be made at once from a new look. */
     default boolean readsAnew() {
         return switch (this) {
@@ -155,6 +172,7 @@ public sealed interface FailoverDecision {
                     NameLeader _,
                     Reinitialize _,
                     Restart _ -> false;
+            case AwaitDiscard _, AllowRewind _ -> false;
         };
     }
 

@@ -26,7 +26,15 @@ public record Move(
         Loss loss,
         Optional<Instant> lastCommit,
         boolean reported,
-        Optional<Instant> divergedUntil) {
+        Optional<Instant> divergedUntil,
+        Optional<Transactions> transactions) {
+    /**
+     * What only the old primary had committed, as its kept WAL shows it.
+     *
+     * @param rows the changes in the tables that had most, in words
+     */
+    public record Transactions(long count, String rows) {}
+
     /** From the last sign of the old primary until the new one worked; empty while it doesn't. */
     public Optional<Duration> took() {
         return completedAt.map(end -> Duration.between(startedAt, end));

@@ -19,7 +19,7 @@ final class RemovedWal {
     static Optional<FailoverDecision> ofReplica(Snapshot s, Quorum.Reachable q) {
         boolean leaderWorks = s.evidence().streaming().orElse(q.holds(s.self()));
         return hopeless(s)
-                .filter(place -> !place.leads() && leaderWorks && BrokenMember.mayGo(s, q))
+                .filter(place -> !place.leads() && leaderWorks)
                 .findFirst()
                 .map(place -> new FailoverDecision.Reinitialize(
                         place.member(),
@@ -37,11 +37,10 @@ final class RemovedWal {
 
     /** What was rewound in vain is no copy of anything, so it waits for no other city. */
     private static boolean cityMayGo(Snapshot s, Quorum.Reachable q, Stall.Place place) {
-        return BrokenMember.mayGo(s, q)
-                && q.epoch()
-                        .filter(last -> last.successor().isEmpty())
-                        .filter(last -> place.kind() == Stall.Kind.REWOUND || othersHaveItAll(s, q, last))
-                        .isPresent();
+        return q.epoch()
+                .filter(last -> last.successor().isEmpty())
+                .filter(last -> place.kind() == Stall.Kind.REWOUND || othersHaveItAll(s, q, last))
+                .isPresent();
     }
 
     /** The same, once it has begun. The permit doesn't say why a city is made anew. */

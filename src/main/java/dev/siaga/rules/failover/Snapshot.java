@@ -25,8 +25,9 @@ public record Snapshot(
         Optional<LastPrimary> lastPrimary,
         Optional<String> slot,
         Streams streams,
-        Starts starts) {
-    /** Of a replica that knows nothing of streams and starts. */
+        Starts starts,
+        Storage storage) {
+    /** Of a replica that knows nothing of streams, starts and storage. */
     public Snapshot(
             City self,
             Estate estate,
@@ -52,7 +53,8 @@ public record Snapshot(
                 lastPrimary,
                 slot,
                 Streams.UNKNOWN,
-                Starts.UNKNOWN);
+                Starts.UNKNOWN,
+                Storage.UNKNOWN);
     }
 
     /**

@@ -63,6 +63,8 @@ public enum Stage {
             case FailoverDecision.Serve _, FailoverDecision.CloseWrites _ -> Optional.empty();
             case FailoverDecision.OpenWrites _, FailoverDecision.Note _ -> Optional.empty();
             case FailoverDecision.CallOff _ -> Optional.empty();
+            case FailoverDecision.AllowRewind _ -> Optional.empty();
+            case FailoverDecision.AwaitDiscard waiting -> of(waiting.held(), permit, won);
             case FailoverDecision.AwaitFence _ -> Optional.of(AWAIT_FENCE);
             case FailoverDecision.AwaitReceipts _ -> Optional.empty();
             case FailoverDecision.WriteReceipts w ->

@@ -14,14 +14,17 @@ import java.util.Set;
  * @param broken those that haven't run since they were seen broken, with or without a leader, also while they try again
  * @param replaying the standbys that may not have replayed all the WAL that they received before their start
  * @param olderData the member that has shown less WAL in this epoch than it had reported as primary
+ * @param startingFor how long Patroni has been trying to start members while none runs
  */
 public record Starts(
         Optional<Instant> turnedAt,
         List<Failing> failing,
         Set<String> broken,
         Set<String> replaying,
-        Optional<String> olderData) {
-    public static final Starts UNKNOWN = new Starts(Optional.empty(), List.of(), Set.of(), Set.of(), Optional.empty());
+        Optional<String> olderData,
+        Duration startingFor) {
+    public static final Starts UNKNOWN =
+            new Starts(Optional.empty(), List.of(), Set.of(), Set.of(), Optional.empty(), Duration.ZERO);
 
     /**
      * @param time how long its starts have failed although its city had a leader to follow
@@ -33,5 +36,13 @@ public record Starts(
         failing = List.copyOf(failing);
         broken = Set.copyOf(broken);
         replaying = Set.copyOf(replaying);
+    }
+
+    /** Whether Patroni answers in all members, some have data, and no database runs. */
+    public static boolean noneStarts(Evidence seen) {
+        return seen.members().stream().anyMatch(Member.Stopped.class::isInstance)
+                && seen.members().stream()
+                        .allMatch(m ->
+                                m instanceof Member.Stopped || m instanceof Member.Empty || m instanceof Member.Unseen);
     }
 }

@@ -26,8 +26,9 @@ final class UpstreamDown {
 
     /** Also in a pause: it moves nothing. */
     static FailoverDecision insteadOf(Snapshot s, FailoverDecision decision) {
-        boolean waits = decision instanceof Hold
-                && (MAY_LAST.contains(decision.reason()) || s.estate().paused());
+        boolean waits = decision instanceof FailoverDecision.AwaitDiscard
+                || decision instanceof Hold
+                        && (MAY_LAST.contains(decision.reason()) || s.estate().paused());
         if (!waits || s.estate().dryRun() || !(s.quorum() instanceof Reachable q) || streams(s.evidence())) {
             return decision;
         }
@@ -49,7 +50,7 @@ final class UpstreamDown {
 
     /**
      * Nor does any city turn to such a holder, or give up its data for a clone of it: a fork may be the best copy that
-     * is left. A clone that has begun goes on, because a member that was spared would pass its fork on.
+     * is left. A clone that has begun waits at the {@link DiscardGate} instead.
      */
     static FailoverDecision unlessRisked(Snapshot s, Reachable q, Quorum.Holder h, FailoverDecision next) {
         Beacon holder = q.beacons().get(h.city());

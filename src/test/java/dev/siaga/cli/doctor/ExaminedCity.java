@@ -48,6 +48,7 @@ abstract class ExaminedCity {
     Known<Duration> skew = Known.seen(Duration.ZERO);
     Known<Facts.Renewal> renewal = Known.seen(new Facts.Renewal(100, Duration.ofMillis(40)));
     Facts.Commits commits = commits();
+    Facts.Guards guards = new Facts.Guards(true, true, false, List.of(), List.of());
     boolean commitsWait;
     boolean logsIn = true;
     List<Facts> others = List.of();
@@ -71,6 +72,7 @@ abstract class ExaminedCity {
                 operator,
                 rights,
                 guard,
+                Known.seen(guards),
                 settings,
                 members,
                 List.of(new Facts.Credentials("rest", Known.seen(missingKeys), granted)),

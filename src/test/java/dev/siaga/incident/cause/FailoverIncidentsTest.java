@@ -198,7 +198,18 @@ class FailoverIncidentsTest {
             boolean reported,
             Optional<Instant> until) {
         Optional<Instant> lastCommit = until.map(_ -> NOON.minusSeconds(2));
-        return new Move(5, from, new City("bandung"), reason, NOON, completed, loss, lastCommit, reported, until);
+        return new Move(
+                5,
+                from,
+                new City("bandung"),
+                reason,
+                NOON,
+                completed,
+                loss,
+                lastCommit,
+                reported,
+                until,
+                Optional.empty());
     }
 
     private static Optional<Cause> cause(String self, Move move, Instant now) {

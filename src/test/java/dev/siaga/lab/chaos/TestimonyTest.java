@@ -223,6 +223,7 @@ class TestimonyTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

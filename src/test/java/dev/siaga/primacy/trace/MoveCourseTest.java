@@ -245,6 +245,7 @@ class MoveCourseTest {
                 new Loss.Known(0),
                 Optional.empty(),
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -116,7 +116,7 @@ class AbstentionTest {
     }
 
     private static Starts failed(String member) {
-        return new Starts(Optional.empty(), List.of(), Set.of(member), Set.of(), Optional.empty());
+        return new Starts(Optional.empty(), List.of(), Set.of(member), Set.of(), Optional.empty(), Duration.ZERO);
     }
 
     private static Snapshot snapshot(Given given, Starts starts) {

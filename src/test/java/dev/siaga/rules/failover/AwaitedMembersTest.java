@@ -9,7 +9,6 @@ import static dev.siaga.rules.failover.Returning.returning;
 import static dev.siaga.rules.failover.Returning.running;
 import static dev.siaga.rules.failover.Returning.with;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.time.Duration;
 import java.util.List;
@@ -109,17 +108,20 @@ class AwaitedMembersTest {
         follows(returning(new Member.Empty("a")).permit(new Permit.Standby(1)).heldFor(Duration.ZERO));
     }
 
-    /** It was being rewound to Surabaya, which won epoch 2 and died: PostgreSQL waits for what Surabaya had. */
+    /** {@link StalledStartTest} says what happens then. */
     @Test
-    void a_city_whose_members_cannot_start_behind_a_holder_that_is_gone_is_made_anew() {
+    void a_city_whose_members_cannot_start_is_waited_for_as_long_as_a_recovery_may_take() {
         for (Permit permit : List.of(new Permit.Primary(1, ENDED), new Permit.Standby(1))) {
             Given stuck = with(Optional.of(SURABAYA), STARTING).permit(permit);
             Duration most = Given.TIMING.recoveryTime();
 
-            var reclone = assertInstanceOf(
-                    FailoverDecision.Reclone.class,
-                    stuck.evidence(stuck(STARTING, most)).heldFor(most).decision());
-            assertEquals(2, reclone.epoch());
+            assertEquals(
+                    Reason.AWAITING_APPROVAL,
+                    stuck.evidence(stuck(STARTING, most))
+                            .heldFor(most)
+                            .startingFor(most)
+                            .decision()
+                            .reason());
             holds(
                     Reason.AWAITING_LOCAL_MEMBERS,
                     stuck.evidence(stuck(STARTING, most.minusMillis(1))).heldFor(most));

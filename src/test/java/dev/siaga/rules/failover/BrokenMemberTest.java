@@ -64,8 +64,9 @@ class BrokenMemberTest {
 
     @Test
     void nothingIsDeletedUnlessAnotherCityHasTheData() {
-        assertEquals("Hold", action(standby().beacon(Given.beacon(JAKARTA, Beacon.Role.READ_ONLY, 1000)), BROKEN));
-        assertEquals("Serve", action(primary().without(BANDUNG), BROKEN), "Surabaya is yet to follow");
+        assertEquals(
+                "AwaitDiscard", action(standby().beacon(Given.beacon(JAKARTA, Beacon.Role.READ_ONLY, 1000)), BROKEN));
+        assertEquals("AwaitDiscard", action(primary().without(BANDUNG), BROKEN), "Surabaya is yet to follow");
     }
 
     @Test
@@ -79,9 +80,9 @@ class BrokenMemberTest {
                 Optional.empty());
         var seen = new Evidence.Observed(NOW, Given.standbyOf(JAKARTA).members(), Optional.of(paused), Duration.ZERO);
 
-        assertEquals("Hold", action(standby().evidence(seen), BROKEN));
+        assertEquals("AwaitDiscard", action(standby().evidence(seen), BROKEN));
         assertEquals("Hold", action(standby().dryRun(), BROKEN));
-        assertEquals("Serve", action(primary().paused(), BROKEN));
+        assertEquals("AwaitDiscard", action(primary().paused(), BROKEN));
     }
 
     private static Given standby() {
@@ -114,7 +115,8 @@ class BrokenMemberTest {
                 List.of(new Starts.Failing("db-2", failing, ranAt)),
                 Set.of("db-2"),
                 Set.of(),
-                Optional.empty());
+                Optional.empty(),
+                Duration.ZERO);
     }
 
     private static String action(Given given, Starts starts) {

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Snapshots in the words of the tests: three cities, seen from one of them, all well until said otherwise. */
 final class Given {
@@ -39,6 +42,7 @@ final class Given {
     private Optional<String> slot = Optional.empty();
     private boolean paused;
     private boolean dryRun;
+    private Duration startingFor = Duration.ZERO;
     private boolean alwaysWaitForFence;
     private Estate.Failback failback = Estate.Failback.MANUAL;
     private City preferred = JAKARTA;
@@ -215,6 +219,12 @@ final class Given {
         return this;
     }
 
+    /** For so long Patroni has been starting members while none runs. */
+    Given startingFor(Duration time) {
+        startingFor = time;
+        return this;
+    }
+
     Given dryRun() {
         dryRun = true;
         return this;
@@ -315,7 +325,8 @@ final class Given {
                 onServicesDown,
                 CITIES.stream().filter(c -> !c.equals(self)).toList(),
                 Estate.Commits.ALONE,
-                alwaysWaitForFence);
+                alwaysWaitForFence,
+                DiscardPolicy.KEEP);
         Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1), false))
                 .orElseGet(() -> new Quorum.Reachable(
                         holder,
@@ -326,11 +337,30 @@ final class Given {
                         view,
                         Optional.empty()));
         return new Snapshot(
-                self, estate, NOW, quorum, permit, evidence, unsound, highestEpoch, lastHolder, lastPrimary, slot);
+                self,
+                estate,
+                NOW,
+                quorum,
+                permit,
+                evidence,
+                unsound,
+                highestEpoch,
+                lastHolder,
+                lastPrimary,
+                slot,
+                Streams.UNKNOWN,
+                new Starts(Optional.empty(), List.of(), Set.of(), Set.of(), Optional.empty(), startingFor),
+                storage(Storage.Inspection.of(Storage.Copy.ASSURED)));
     }
 
     FailoverDecision decision() {
         return FailoverDecider.decide(snapshot());
+    }
+
+    /** Whatever is to be discarded, this is found. */
+    static Storage storage(Storage.Inspection found) {
+        return new Storage(
+                Stream.of(Discard.Kind.values()).collect(Collectors.toMap(kind -> kind, _ -> found)), List.of());
     }
 
     static Estate.Upstream upstream(City city) {

@@ -236,8 +236,8 @@ class OtherDatabaseTest {
     }
 
     private static boolean mayGo(Given given) {
-        Snapshot seen = given.snapshot();
-        return BrokenMember.mayGo(seen, (Quorum.Reachable) seen.quorum());
+        var decision = new FailoverDecision.Reinitialize("member-1", Reason.WAL_REMOVED, "");
+        return DiscardGate.apply(given.snapshot(), decision).equals(decision);
     }
 
     /** Jakarta holds primacy, and runs an empty database. */

@@ -145,10 +145,11 @@ class RemovedWalTest {
     @Test
     void nothingIsDeletedInAPauseADryRunOrWithoutAPrimaryThatWrites() {
         for (Stall.Place place : List.of(REPLICA, LEADER)) {
-            assertEquals("Hold", action(Given.in(BANDUNG).paused(), place));
+            assertEquals("AwaitDiscard", action(Given.in(BANDUNG).paused(), place));
             assertEquals("Hold", action(Given.in(BANDUNG).dryRun(), place));
             assertEquals(
-                    "Hold", action(Given.in(BANDUNG).beacon(Given.beacon(JAKARTA, Beacon.Role.READ_ONLY, 1)), place));
+                    "AwaitDiscard",
+                    action(Given.in(BANDUNG).beacon(Given.beacon(JAKARTA, Beacon.Role.READ_ONLY, 1)), place));
         }
     }
 

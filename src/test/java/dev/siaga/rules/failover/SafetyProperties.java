@@ -250,7 +250,8 @@ class SafetyProperties {
                 dice.of(Estate.OnServicesDown.class),
                 e.nearest(),
                 Estate.Commits.ALONE,
-                false);
+                false,
+                DiscardPolicy.KEEP);
         return new Snapshot(
                 self,
                 estate,

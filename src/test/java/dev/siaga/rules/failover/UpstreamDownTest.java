@@ -93,12 +93,12 @@ class UpstreamDownTest {
     }
 
     @Test
-    void a_clone_that_has_begun_goes_on() {
+    void a_clone_that_has_begun_waits_for_the_estates_database_too() {
         Given given = Returning.following(Returning.running(2, 1500))
                 .permit(new Permit.Recloning(2, NOW))
                 .beacon(beacon(BANDUNG, Beacon.Role.UNKNOWN, null, 0));
 
-        assertEquals("Reclone Forked", decided(given));
+        assertEquals("AwaitDiscard NoSecondCopy", decided(given));
     }
 
     private static Given cut() {

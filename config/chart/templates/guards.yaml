@@ -1,0 +1,11 @@
+{{- range (.Values.guards | default dict).namespaces }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: siaga-guards
+  namespace: {{ . | quote }}
+  labels: {{ include "siaga.labels" $ | fromJson | merge (dict "siaga.dev/guards" "2") | toJson }}
+data:
+  {{- ($.Files.Glob "files/guards/*").AsConfig | nindent 2 }}
+{{- end }}

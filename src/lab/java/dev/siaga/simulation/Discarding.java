@@ -1,0 +1,30 @@
+package dev.siaga.simulation;
+
+import dev.siaga.rules.failover.DiscardPolicy.Mode;
+import java.util.List;
+
+/**
+ * What a history's policy says about discards, and which copies its cities can make.
+ *
+ * @param guards whether members keep their WAL before a rewind
+ */
+record Discarding(Mode mode, boolean guards, Volumes volumes) {
+    enum Volumes {
+        RETAINED,
+        WITH_SNAPSHOTS,
+        DELETED
+    }
+
+    private static final List<Discarding> ALL = List.of(
+            new Discarding(Mode.KEEP, true, Volumes.RETAINED),
+            new Discarding(Mode.KEEP, false, Volumes.DELETED),
+            new Discarding(Mode.KEEP, true, Volumes.WITH_SNAPSHOTS),
+            new Discarding(Mode.ASK, false, Volumes.DELETED),
+            new Discarding(Mode.KEEP, true, Volumes.DELETED),
+            new Discarding(Mode.DELETE, false, Volumes.DELETED));
+
+    /** Each holds for 128 seeds in a row, so that it meets every other choice that the low bits of a seed make. */
+    static Discarding of(long seed) {
+        return ALL.get(Math.floorMod(seed >> 7, ALL.size()));
+    }
+}

@@ -1,0 +1,96 @@
+package dev.siaga.cli;
+
+import dev.siaga.api.v1alpha1.FailoverPolicy;
+import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
+import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.rules.failover.Reason;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "lost",
+        description = {
+            "List the transactions that only the old primary had committed when a failover replaced it.",
+            "They are read from the WAL that its city kept before the rewind: name that city's context, or --contexts."
+        })
+final class LostCommand extends EstateCommand implements Runnable {
+    @Option(
+            names = "--epoch",
+            paramLabel = "NUMBER",
+            description =
+                    "The epoch that the failover began, as kubectl siaga history shows it (default: the last failover).")
+    private Optional<Long> epoch = Optional.empty();
+
+    @Override
+    public void run() {
+        List<Connection.Answer<FailoverPolicy>> answers =
+                connection().everywhere(cluster -> cluster.meant(FailoverPolicy.class, estate()));
+        List<FailoverPolicyStatus> statuses = Connection.results(answers).stream()
+                .flatMap(policy -> Stream.ofNullable(policy.getStatus()))
+                .toList();
+        Optional<FailoverPolicyStatus.Move> move = statuses.stream()
+                .flatMap(status -> Stream.ofNullable(status.history()))
+                .flatMap(List::stream)
+                .filter(one -> epoch.map(one.epoch()::equals).orElseGet(() -> failover(one)))
+                .max(Comparator.comparing(FailoverPolicyStatus.Move::epoch));
+        Optional<Long> wanted = epoch.or(() -> move.map(FailoverPolicyStatus.Move::epoch));
+        Optional<KeptCopy> best = statuses.stream()
+                .flatMap(status -> Stream.ofNullable(status.copies()))
+                .flatMap(List::stream)
+                .filter(copy -> copy.kind().equals(KeptCopy.WAL)
+                        && wanted.filter(number -> number.equals(copy.epoch())).isPresent())
+                .max(Comparator.comparing(copy -> Objects.requireNonNullElse(copy.transactions(), -1L)));
+        if (best.isEmpty()) {
+            Connection.requireAll(answers);
+            nothingKept(move);
+            return;
+        }
+        // A standby's copy may have only a part of what the old primary had.
+        if (move.map(FailoverPolicyStatus.Move::lostTransactions)
+                .filter(all -> all.equals(best.get().transactions()))
+                .isEmpty()) {
+            output().warn(
+                            "the old primary's city hasn't reported this number of transactions: its own copy may have more");
+        }
+        List<Connection.Answer<Optional<LostTransactions>>> lists =
+                connection().everywhere(cluster -> listed(cluster, best.get()));
+        Optional<LostTransactions> lost =
+                Connection.results(lists).stream().flatMap(Optional::stream).findFirst();
+        if (lost.isEmpty()) {
+            Connection.requireAll(lists);
+        }
+        lost.ifPresentOrElse(found -> output().structured(found.json(), found::lines), () -> nothingKept(move));
+    }
+
+    private Optional<LostTransactions> listed(Cluster cluster, KeptCopy copy) {
+        return Optional.ofNullable(cluster.meant(FailoverPolicy.class, estate()).getStatus())
+                .map(FailoverPolicyStatus::copies)
+                .filter(copies -> copies.contains(copy))
+                .map(_ -> LostTransactions.read(cluster, copy));
+    }
+
+    private static boolean failover(FailoverPolicyStatus.Move move) {
+        return move.from() != null
+                && !move.from().equals(move.to())
+                && !Reason.SWITCHED_OVER.word().equals(move.reason());
+    }
+
+    /** Only a measured loss of zero bytes is a result. Whatever is unknown is an error, so that no script takes it for an empty list. */
+    private void nothingKept(Optional<FailoverPolicyStatus.Move> known) {
+        FailoverPolicyStatus.Move move = known.orElseThrow(
+                () -> new Problem("there is no such failover: kubectl siaga history shows the last ten moves"));
+        if (!Long.valueOf(0).equals(move.lostBytes())) {
+            throw new Problem(
+                    "what epoch %d lost is unknown here: no copy of the WAL of %s is listed. Name that city's context. It keeps the WAL when it is back and is rewound, if it has the guards; kubectl siaga discard shows its copies"
+                            .formatted(move.epoch(), move.from()));
+        }
+        output().structured(
+                        new LostTransactions(move.epoch(), null, null, null, null, null, 0, List.of()).json(),
+                        () -> List.of("epoch %d lost no transaction".formatted(move.epoch())));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.siaga.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.siaga.api.v1alpha1.KeptCopy;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * The transactions that only an old primary had committed, as its guard has listed them from the kept WAL.
+ *
+ * @param count how many there are. A ConfigMap may have room only for the first of them
+ */
+record LostTransactions(
+        Long epoch,
+        String context,
+        String member,
+        String folder,
+        Long timeline,
+        String expiresAt,
+        long count,
+        List<Transaction> transactions) {
+    static final String FILE = "transactions.json.gz";
+    private static final int LONGEST = 64 << 20;
+
+    record Transaction(long xid, String committedAt, List<Table> tables) {
+        static Transaction of(JsonNode listed) {
+            return new Transaction(
+                    listed.path("xid").asLong(),
+                    listed.path("committedAt").asText(),
+                    listed.path("tables").valueStream().map(Table::of).toList());
+        }
+
+        ObjectNode json() {
+            ObjectNode json =
+                    JsonNodeFactory.instance.objectNode().put("xid", xid).put("committedAt", committedAt);
+            json.putArray("tables").addAll(tables.stream().map(Table::json).toList());
+            return json;
+        }
+    }
+
+    record Table(String name, long inserted, long updated, long deleted) {
+        static Table of(JsonNode listed) {
+            return new Table(
+                    listed.path("name").asText(),
+                    listed.path("inserted").asLong(),
+                    listed.path("updated").asLong(),
+                    listed.path("deleted").asLong());
+        }
+
+        ObjectNode json() {
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put("name", name)
+                    .put("inserted", inserted)
+                    .put("updated", updated)
+                    .put("deleted", deleted);
+        }
+    }
+
+    static LostTransactions read(Cluster cluster, KeptCopy copy) {
+        String where = "%s in the Pod %s".formatted(copy.name(), copy.member());
+        if (copy.transactions() == null) {
+            throw new Problem("the WAL is kept in %s, but its guard couldn't read it: run lost-transactions.py there"
+                    .formatted(where));
+        }
+        List<Transaction> listed = copy.transactions() == 0
+                ? List.of()
+                : Optional.ofNullable(copy.report())
+                        .flatMap(name -> cluster.find(ConfigMap.class, name))
+                        .map(report -> report.getBinaryData().get(FILE))
+                        .map(LostTransactions::unpack)
+                        .orElseThrow(() -> new Problem(
+                                "%d transactions are listed in the file %s of %s, but in no ConfigMap: read that file, and let the Pod's account create ConfigMaps"
+                                        .formatted(copy.transactions(), FILE, where)));
+        return new LostTransactions(
+                copy.epoch(),
+                cluster.context(),
+                copy.member(),
+                copy.name(),
+                copy.timeline(),
+                copy.expiresAt(),
+                copy.transactions(),
+                listed);
+    }
+
+    static List<Transaction> unpack(String base64) {
+        try (var text =
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))) {
+            return new ObjectMapper()
+                    .readValue(text.readNBytes(LONGEST), ArrayNode.class)
+                    .valueStream()
+                    .map(Transaction::of)
+                    .toList();
+        } catch (IOException | IllegalArgumentException _) {
+            throw new Problem("the ConfigMap with the transactions can't be read: read the file %s of the copy instead"
+                    .formatted(FILE));
+        }
+    }
+
+    /** A tree, because the native executable doesn't reflect on the plugin's classes. */
+    ObjectNode json() {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("epoch", epoch)
+                .put("context", context)
+                .put("member", member)
+                .put("folder", folder)
+                .put("timeline", timeline)
+                .put("expiresAt", expiresAt)
+                .put("count", count);
+        json.putArray("transactions")
+                .addAll(transactions.stream().map(Transaction::json).toList());
+        return json;
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add("%s in %s had committed %s that the primary%s lacks"
+                .formatted(
+                        Words.plain(member),
+                        context,
+                        Words.count(count, "transaction"),
+                        epoch == null ? "" : " of epoch " + epoch));
+        var table = new Columns("XID", "COMMITTED", "TABLE", "INSERTED", "UPDATED", "DELETED");
+        for (Transaction one : transactions) {
+            for (Table changed : one.tables().isEmpty() ? List.of(new Table(null, 0, 0, 0)) : one.tables()) {
+                table.row(
+                        Words.or(one.xid()),
+                        Words.or(one.committedAt()),
+                        Words.or(changed.name()),
+                        Words.or(changed.inserted()),
+                        Words.or(changed.updated()),
+                        Words.or(changed.deleted()));
+            }
+        }
+        lines.addAll(table.lines());
+        if (transactions.size() < count) {
+            lines.add("These are the first %d. The file %s of the copy has all.".formatted(transactions.size(), FILE));
+        }
+        lines.add("The WAL of timeline %s is kept in %s until %s."
+                .formatted(Words.or(timeline), Words.plain(folder), Words.or(expiresAt)));
+        return lines;
+    }
+}

@@ -1,0 +1,39 @@
+package dev.siaga.cli.doctor;
+
+import java.util.List;
+
+/** Whether the members keep their WAL before a rewind. */
+final class GuardChecks {
+    private static final String CHECK = "guards";
+
+    private GuardChecks() {}
+
+    static List<Finding> of(Facts.Guards guards, Facts.Owner owner) {
+        if (guards.outdated()) {
+            return List.of(Finding.advice(
+                    CHECK,
+                    "the ConfigMap siaga-guards has other programs than this version of Siaga ships",
+                    "apply config/guards, or what kubectl siaga init or the chart of this version writes"));
+        }
+        if (!guards.configured() || !guards.unmounted().isEmpty()) {
+            String what = guards.configured()
+                    ? "%s: no guards that keep WAL".formatted(Doctor.some(guards.unmounted()))
+                    : "Patroni doesn't run guard-rewind.sh";
+            return List.of(Finding.advice(
+                    CHECK,
+                    what
+                            + (guards.wanted()
+                                    ? ", so after a failover this city waits for your approval before it is rewound"
+                                    : ", so kubectl siaga lost can't list what a failover lost"),
+                    "mount the ConfigMap siaga-guards, which kubectl siaga init writes, at /etc/siaga in every member with the mode 0555; then "
+                            + owner.toSet().apply("postgresql.bin_name.pg_rewind: /etc/siaga/guard-rewind.sh")));
+        }
+        return List.of(
+                guards.unproven().isEmpty()
+                        ? Finding.good(CHECK, "each member has run the guards, which keep the WAL before a rewind")
+                        : Finding.unknown(
+                                CHECK,
+                                "%s: the guards haven't run there yet. Let the container run guard-rewind.sh --announce before it starts Patroni"
+                                        .formatted(Doctor.some(guards.unproven()))));
+    }
+}

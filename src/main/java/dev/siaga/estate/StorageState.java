@@ -1,0 +1,66 @@
+package dev.siaga.estate;
+
+import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.rules.failover.Discard;
+import dev.siaga.rules.failover.Storage;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** What this replica knows of the own city's volumes and guards, and the copies that were kept there. */
+public final class StorageState {
+    private volatile Storage known = Storage.UNKNOWN;
+    private final Map<String, KeptCopy> copies = new HashMap<>();
+
+    /** A status or a Pod that is behind must not bring these back. */
+    private final Set<String> gone = new HashSet<>();
+
+    public Storage known() {
+        return known;
+    }
+
+    public synchronized void inspected(Discard.Kind kind, Storage.Inspection found) {
+        known = new Storage(Map.of(kind, found), known.waiting());
+    }
+
+    public synchronized void forgetInspection() {
+        known = new Storage(Map.of(), known.waiting());
+    }
+
+    public synchronized void waiting(List<Storage.WaitingRewind> rewinds) {
+        known = new Storage(known.inspections(), rewinds);
+    }
+
+    public synchronized void kept(KeptCopy copy) {
+        if (!gone.contains(key(copy))) {
+            copies.put(key(copy), copy);
+        }
+    }
+
+    /** Takes over what the policy's status has. */
+    synchronized void recall(List<KeptCopy> stored) {
+        stored.stream().filter(copy -> !copies.containsKey(key(copy))).forEach(this::kept);
+    }
+
+    public synchronized void removed(KeptCopy copy) {
+        copies.remove(key(copy));
+        gone.add(key(copy));
+    }
+
+    /** Newest first. */
+    public synchronized List<KeptCopy> copies() {
+        return copies.values().stream()
+                .sorted(Comparator.comparing(KeptCopy::createdAt)
+                        .thenComparing(StorageState::key)
+                        .reversed())
+                .toList();
+    }
+
+    private static String key(KeptCopy copy) {
+        return String.join(" ", copy.kind(), copy.member(), copy.name(), Objects.toString(copy.expiresAt(), ""));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.siaga.primacy;
+
+import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.api.v1alpha1.PendingDiscard;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.operator.Conditions;
+import dev.siaga.rules.failover.FailoverDecision;
+import dev.siaga.rules.failover.FailoverDecision.AwaitDiscard;
+import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.Storage;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
+import java.util.Optional;
+
+/** What a policy's status says of data that would be destroyed, and of the copies. */
+final class DiscardStatus {
+    private DiscardStatus() {}
+
+    static Optional<PendingDiscard> pending(Snapshot s, FailoverDecision decision) {
+        return waiting(decision)
+                .map(waiting -> new PendingDiscard(
+                        waiting.reason() == Reason.AWAITING_APPROVAL
+                                ? waiting.discard().id()
+                                : null,
+                        waiting.discard().members(),
+                        Optional.ofNullable(s.storage()
+                                        .inspections()
+                                        .get(waiting.discard().kind()))
+                                .map(Storage.Inspection::claims)
+                                .filter(claims -> !claims.isEmpty())
+                                .orElse(null),
+                        waiting.message()));
+    }
+
+    static Optional<Condition> condition(Conditions conditions, FailoverDecision decision) {
+        return waiting(decision)
+                .map(waiting ->
+                        conditions.of("DiscardPending", true, waiting.reason().word(), waiting.message()));
+    }
+
+    static Optional<List<KeptCopy>> copies(EstateRuntime estate) {
+        return Optional.of(estate.affairs().storage().copies()).filter(all -> !all.isEmpty());
+    }
+
+    private static Optional<AwaitDiscard> waiting(FailoverDecision decision) {
+        return decision instanceof AwaitDiscard waiting ? Optional.of(waiting) : Optional.empty();
+    }
+}

@@ -1,0 +1,134 @@
+package dev.siaga.quorum;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.siaga.rules.failover.Divergence;
+import dev.siaga.rules.failover.Loss;
+import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.words.City;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** One change of holder, kept at the quorum so that every city tells the same history. Times are RFC 3339 text.
+ * {@code lastCommit}: when the last transaction that both sides have was committed; {@code divergedBytes} and {@code divergedUntil}
+ * say what only the old primary had after it. Both times are by the old primary's clock. {@code lostBytes} is there when it is certain.
+ */
+@RegisterForReflection
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record MoveDocument(
+        long epoch,
+        String from,
+        String to,
+        String reason,
+        String startedAt,
+        String completedAt,
+        Double rtoSeconds,
+        Long lostBytes,
+        String lastCommit,
+        Long divergedBytes,
+        String divergedUntil,
+        LossBound lossBound,
+        Long lostTransactions,
+        String lostRows) {
+    MoveDocument completed(Instant at) {
+        double seconds = Duration.between(Instant.parse(startedAt), at).toMillis() / 1000.0;
+        return with(at.toString(), seconds, lostBytes, divergedBytes, divergedUntil, lossBound);
+    }
+
+    /** The move as its old primary tells it when it comes back. */
+    MoveDocument diverged(Divergence told) {
+        Long bytes = told.exact() ? (Long) told.atLeast() : null;
+        String until = told.lastCommit().map(Instant::toString).orElse(divergedUntil);
+        return with(completedAt, rtoSeconds, bytes, bytes, until, LossBound.of(told, lossBound));
+    }
+
+    private MoveDocument with(
+            String completed, Double seconds, Long lost, Long diverged, String until, LossBound bound) {
+        return new MoveDocument(
+                epoch,
+                from,
+                to,
+                reason,
+                startedAt,
+                completed,
+                seconds,
+                lost,
+                lastCommit,
+                diverged,
+                until,
+                bound,
+                lostTransactions,
+                lostRows);
+    }
+
+    MoveDocument listed(Move.Transactions lost) {
+        return new MoveDocument(
+                epoch,
+                from,
+                to,
+                reason,
+                startedAt,
+                completedAt,
+                rtoSeconds,
+                lostBytes,
+                lastCommit,
+                divergedBytes,
+                divergedUntil,
+                lossBound,
+                lost.count(),
+                lost.rows());
+    }
+
+    boolean planned() {
+        return Reason.SWITCHED_OVER.word().equals(reason);
+    }
+
+    /** Whether its old primary has told what it alone had. */
+    boolean toldByOldPrimary() {
+        return divergedBytes != null || lossBound != null && lossBound.told();
+    }
+
+    /** A planned move waits until all is there, and nothing moves where a city goes on. Else only the old primary can tell what it alone had. */
+    private Loss loss() {
+        if (divergedBytes != null) {
+            return new Loss.Known(divergedBytes);
+        }
+        if (lossBound != null) {
+            return lossBound.parse();
+        }
+        long seen = lostBytes == null ? 0 : lostBytes;
+        return from == null || from.equals(to) || planned()
+                ? new Loss.Known(seen)
+                : new Loss.Unknown(seen, OptionalLong.empty(), Optional.empty());
+    }
+
+    /** A move says at least who took over, why and when; a finished one says how long it took, too. */
+    Move parse() {
+        if (completedAt != null) {
+            Objects.requireNonNull(rtoSeconds, "rtoSeconds");
+        }
+        return new Move(
+                epoch,
+                Optional.ofNullable(from).map(City::new),
+                new City(to),
+                Objects.requireNonNull(reason, "reason"),
+                Instant.parse(startedAt),
+                instant(completedAt),
+                loss(),
+                instant(lastCommit),
+                toldByOldPrimary(),
+                instant(divergedUntil),
+                Optional.ofNullable(lostTransactions)
+                        .map(count -> new Move.Transactions(count, Objects.requireNonNullElse(lostRows, ""))));
+    }
+
+    private static Optional<Instant> instant(String text) {
+        return Optional.ofNullable(text).map(Instant::parse);
+    }
+}
