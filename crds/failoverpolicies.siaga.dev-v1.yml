@@ -92,12 +92,11 @@ spec:
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
                 type: "string"
               discard:
-                default: "Keep"
                 description: "What Siaga does before it rewinds a member or deletes\
-                  \ its data. Keep: it keeps a copy and goes on, and asks only if\
-                  \ no copy can be made. Ask: it waits for kubectl siaga discard.\
-                  \ Delete: it goes on without a copy. A pause holds all of these\
-                  \ acts."
+                  \ its data. Keep, also if left out: it keeps a copy and goes on,\
+                  \ and asks only if no copy can be made. Ask: it waits for kubectl\
+                  \ siaga discard. Delete: it goes on without a copy. A pause holds\
+                  \ all of these acts."
                 pattern: "^(Keep|Ask|Delete)$"
                 type: "string"
               dryRun:
@@ -119,7 +118,6 @@ spec:
                 description: "When the old primary counts as certainly fenced."
                 properties:
                   alwaysWait:
-                    default: false
                     description: "True makes a synchronous failover wait for the fence\
                       \ too, as an asynchronous one does. Writes then stop for longer,\
                       \ but two cities never accept writes at once, even if commits\

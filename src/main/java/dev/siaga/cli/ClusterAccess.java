@@ -2,6 +2,8 @@ package dev.siaga.cli;
 
 import static io.fabric8.kubernetes.client.utils.Utils.isNotNullOrEmpty;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.adapter.wire.PemTls;
 import dev.siaga.operator.ApiSockets;
 import dev.siaga.operator.ApiSockets.Silence;
@@ -10,6 +12,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.internal.CertUtils;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -35,7 +38,10 @@ final class ClusterAccess {
 
     private final String context;
     private final Config config;
-    private final KubernetesClientBuilder client = new KubernetesClientBuilder();
+    /** The operator may be newer than the plugin, and write fields that it doesn't know. */
+    private final KubernetesClientBuilder client = new KubernetesClientBuilder()
+            .withKubernetesSerialization(new KubernetesSerialization(
+                    new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), true));
 
     ClusterAccess(String context, Config config) {
         this.context = context;

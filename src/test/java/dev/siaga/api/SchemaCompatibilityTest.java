@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Objects that were written by an earlier release are still taken, field for field (docs/operations.md). */
 class SchemaCompatibilityTest {
@@ -33,6 +34,42 @@ class SchemaCompatibilityTest {
         Path now = Path.of("crds").resolve(definition.getFileName());
 
         assertEquals(List.of(), SchemaChange.breaks(read(definition), read(now)), definition.toString());
+    }
+
+    /** The API server would add it to every stored object, and the operator of that release reads no object with an unknown field. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                POLICY,
+                "cityclusters.siaga.dev-v1.yml",
+                "incidents.siaga.dev-v1.yml",
+                "serviceslos.siaga.dev-v1.yml"
+            })
+    void a_field_that_74311047_lacks_has_no_default(String file) throws IOException {
+        String schema = "/spec/versions/0/schema/openAPIV3Schema";
+
+        assertEquals(
+                List.of(),
+                newDefaults(
+                                "",
+                                read(KEPT.resolve("crds-74311047").resolve(file))
+                                        .at(schema),
+                                read(Path.of("crds", file)).at(schema))
+                        .toList());
+    }
+
+    private static Stream<String> newDefaults(String path, JsonNode earlier, JsonNode now) {
+        if (earlier.isMissingNode()) {
+            return Stream.of(path).filter(_ -> now.has("default"));
+        }
+        return Stream.concat(
+                newDefaults(path, earlier.path("items"), now.path("items")),
+                now.path("properties")
+                        .propertyStream()
+                        .flatMap(field -> newDefaults(
+                                path + "." + field.getKey(),
+                                earlier.path("properties").path(field.getKey()),
+                                field.getValue())));
     }
 
     @ParameterizedTest

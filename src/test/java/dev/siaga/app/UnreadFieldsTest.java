@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.siaga.api.v1alpha1.FailoverPolicy;
 import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -53,5 +54,18 @@ class UnreadFieldsTest {
         var mapper = new ObjectMapper();
         new UnreadFields().customize(mapper);
         return new KubernetesSerialization(mapper, true);
+    }
+
+    @Test
+    void a_policy_of_a_later_release_is_read() {
+        var tolerant = new ObjectMapper();
+        new UnreadFields().customize(tolerant);
+
+        FailoverPolicy policy = new KubernetesSerialization(tolerant, true)
+                .unmarshal(
+                        "{\"spec\": {\"rto\": \"1m\", \"fence\": {\"later\": true}}, \"status\": {\"later\": []}}",
+                        FailoverPolicy.class);
+
+        assertEquals("1m", policy.getSpec().rto());
     }
 }

@@ -181,10 +181,9 @@ public record FailoverPolicySpec(
                 "Names by which users outside of the clusters find the estate. Siaga writes a DNSEndpoint for ExternalDNS in each city. Left out: none.")
         PublicNames publicNames,
 
-        @Default("Keep")
         @Pattern("^(Keep|Ask|Delete)$")
         @JsonPropertyDescription(
-                "What Siaga does before it rewinds a member or deletes its data. Keep: it keeps a copy and goes on, and asks only if no copy can be made. Ask: it waits for kubectl siaga discard. Delete: it goes on without a copy. A pause holds all of these acts.")
+                "What Siaga does before it rewinds a member or deletes its data. Keep, also if left out: it keeps a copy and goes on, and asks only if no copy can be made. Ask: it waits for kubectl siaga discard. Delete: it goes on without a copy. A pause holds all of these acts.")
         String discard) {
 
     /** Durations as people write them: days alone, or the units h, m, s, ms, largest first, down to a millisecond. */

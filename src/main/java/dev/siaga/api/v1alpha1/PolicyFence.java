@@ -18,7 +18,6 @@ public record PolicyFence(
         @JsonPropertyDescription("What an immediate stop of PostgreSQL may take.")
         String stopMargin,
 
-        @Default("false")
         @JsonPropertyDescription(
                 "True makes a synchronous failover wait for the fence too, as an asynchronous one does. Writes then stop for longer, but two cities never accept writes at once, even if commits have stopped waiting unnoticed. Set it alike in all cities.")
         Boolean alwaysWait) {}
