@@ -4,8 +4,10 @@ import dev.siaga.rules.failover.Estate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One history: an estate comes under Siaga's care, faults strike and heal, and it must come to rest again. */
 final class History {
@@ -46,7 +48,7 @@ final class History {
             while (!faults.past() && world.failure().isEmpty()) {
                 world.run(world.now() + World.S);
             }
-            settle(estate, estate.scenario.patience(), "I6");
+            settle(estate, estate.scenario.patience(), "I6", mayNeedHuman(faults));
         }
         return new Result(
                 seed,
@@ -61,14 +63,32 @@ final class History {
                 world.failure());
     }
 
+    /**
+     * An older volume loses the primary's writes for good. Siaga then rightly promotes nobody if the quorum has lost its
+     * record too, or if the member that has those writes doesn't lead its city.
+     */
+    private static boolean mayNeedHuman(Faults faults) {
+        Set<Fault> hit = faults.hits().keySet();
+        return hit.contains(Fault.OLDER_VOLUME)
+                && Stream.of(Fault.QUORUM_WIPED, Fault.QUORUM_SET_BACK, Fault.STALE_LEADER)
+                        .anyMatch(hit::contains);
+    }
+
     /** Goes on until the estate has been at rest at two looks in a row. */
     static long settle(SimEstate estate, long within, String otherwise) {
+        return settle(estate, within, otherwise, false);
+    }
+
+    private static long settle(SimEstate estate, long within, String otherwise, boolean mayStayVacant) {
         World world = estate.world;
         long deadline = world.now() + within;
         int rested = 0;
         while (world.failure().isEmpty() && rested < 2) {
             if (world.now() > deadline) {
-                estate.witness.violated(otherwise + ": " + estate.unsettled().orElse("it did not stay at rest"));
+                if (!mayStayVacant || estate.witness.holder().isPresent()) {
+                    estate.witness.violated(
+                            otherwise + ": " + estate.unsettled().orElse("it did not stay at rest"));
+                }
                 break;
             }
             world.run(world.now() + World.S);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.Estate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -81,5 +82,16 @@ class SynchronousHistoriesTest {
                 .broken()
                 .filter(Witness.Violation.class::isInstance)
                 .isPresent());
+    }
+
+    @Test
+    void a_primary_on_an_older_volume_does_not_go_on_after_the_quorum_lost_its_data() {
+        List<String> trace = new ArrayList<>();
+        History.Result result =
+                History.play(7823, 3, Estate.Commits.WAIT_OR_DEGRADE, Mutant.NONE, List.of(Fault.values()), trace::add);
+
+        assertEquals(Optional.empty(), result.broken());
+        assertTrue(trace.stream().anyMatch(line -> line.contains("FAULT OLDER_VOLUME in jakarta")));
+        assertTrue(trace.stream().noneMatch(line -> line.contains("wins epoch 2")));
     }
 }

@@ -48,6 +48,7 @@ final class Adoption {
                     "the quorum lost data: only the city that held epoch %d may go on".formatted(highest));
         }
         return OtherDatabase.notAdopted(q, s.self())
+                .or(() -> OlderData.afterWipe(s, q, highest))
                 .<FailoverDecision>map(why -> new Hold(Reason.QUORUM_WIPED, "the quorum lost data; " + why))
                 .orElseGet(() -> new Contend(
                         highest + 1,

@@ -1,6 +1,7 @@
 package dev.siaga.rules.failover;
 
 import dev.siaga.rules.failover.Quorum.Reachable;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -50,6 +51,26 @@ public final class OlderData {
                                 .designated()
                                 .filter(own -> behind(own, q, last))
                                 .isPresent();
+    }
+
+    /**
+     * Why the last holder of a synchronous estate may not go on after the quorum has lost its record. Without that record
+     * no other city may take over either, so a human must decide. A running primary is ahead of all reports of its standbys.
+     */
+    static Optional<String> afterWipe(Snapshot s, Reachable q, long epoch) {
+        return s.evidence()
+                .designated()
+                .filter(own -> s.estate().commits().synchronous() && !own.running(Member.Role.PRIMARY))
+                .flatMap(own -> s.estate().cities().stream()
+                        .filter(city -> !city.equals(s.self()))
+                        .map(q.beacons()::get)
+                        .filter(other ->
+                                other.showsLog() && other.permitEpoch() >= epoch && other.timeline() == own.timeline())
+                        .filter(other -> other.position().compareTo(own.position()) > 0)
+                        .max(Comparator.comparing(Beacon::position)))
+                .map(other ->
+                        "%s has more WAL than this city, which was primary: start the member that has it, or promote %1$s by hand"
+                                .formatted(other.city()));
     }
 
     /** Only what came from this holder counts. An earlier primary may have more that nobody acknowledged. */
