@@ -34,11 +34,9 @@ final class DataClaims {
 
     /** Looks at all of these Pods before anything is deleted. What is younger than the instant belongs to new members. */
     Found of(LocalCity city, List<Pod> pods, Instant olderThan) {
-        Optional<Maker> maker = members.maker(city).filter(known -> known.moves() != Maker.Moves.BY_PATRONI);
-        if (maker.isPresent()) {
-            return refused(
-                    "the operator of %s doesn't clone a member whose claims are deleted: make this city's resource again, as a standby"
-                            .formatted(maker.get().word()));
+        Optional<String> neverCloned = neverCloned(city);
+        if (neverCloned.isPresent()) {
+            return refused(neverCloned.get());
         }
         List<OfMember> old = new ArrayList<>();
         for (Pod pod : pods.stream().filter(pod -> !going(pod)).toList()) {
@@ -72,6 +70,15 @@ final class DataClaims {
             }
         }
         return new Found(old, Optional.empty());
+    }
+
+    /** These operators remove the section bootstrap from Patroni's files after the first start. Without it, Patroni waits for ever. */
+    Optional<String> neverCloned(LocalCity city) {
+        return members.maker(city)
+                .filter(maker -> maker.moves() != Maker.Moves.BY_PATRONI)
+                .map(maker ->
+                        "the operator of %s doesn't clone a city whose claims are deleted: make this city's resource again, as a standby"
+                                .formatted(maker.word()));
     }
 
     private static Found refused(String why) {

@@ -62,6 +62,15 @@ public class Recloning {
                 .forEach(object -> new SameObject<>(client, object).delete());
     }
 
+    /** Has the first member of a city without data clone the primary. Answers what is in the way. */
+    public Optional<String> cloneFirst(LocalCity city) {
+        Optional<String> refusal = claims.neverCloned(city);
+        if (refusal.isEmpty()) {
+            forgetCluster(city);
+        }
+        return refusal;
+    }
+
     /** Takes away Patroni's note that the cluster is initialised, so that the first member clones the remote primary. */
     public void forgetCluster(LocalCity city) {
         notes.forgetCluster(city);

@@ -125,7 +125,10 @@ final class FactFinder {
                         usable.estate(),
                         Optional.ofNullable(policy.getStatus())
                                 .map(FailoverPolicyStatus::holder)
-                                .map(City::new))));
+                                .map(City::new))),
+                known(() -> WayFacts.loadBalancer(
+                        cluster.all(Service.class),
+                        usable.estate().upstreams().get(new City(city)).host())));
     }
 
     static <T> Known<T> known(Supplier<T> question) {

@@ -23,8 +23,17 @@ final class InitOwners {
     /** How Patroni is reached, where its maker always gives it certificates. */
     static Optional<String> authority(FoundPatroni found) {
         return found.maker().moves() == Maker.Moves.BY_RESOURCE
-                ? Optional.of(found.maker().resource(found.scope()) + "-cluster-cert")
+                ? Optional.of(found.maker().resource(found.scope())
+                        + (hasOwnCertificate(found) ? "-patroni-ca" : "-cluster-cert"))
                 : Optional.empty();
+    }
+
+    /** The operator then makes no NAME-cluster-cert, and still signs Patroni's certificate with its own root. */
+    private static boolean hasOwnCertificate(FoundPatroni found) {
+        return found.resource() instanceof Known.Seen<Optional<OwnersResource>>(Optional<OwnersResource> seen)
+                && seen.filter(resource -> resource.spec().has("customTLSSecret")
+                                || resource.spec().path("secrets").has("customTLSSecret"))
+                        .isPresent();
     }
 
     /** What holds in every city. */
@@ -89,7 +98,16 @@ final class InitOwners {
         if (found.address().isEmpty()) {
             expose(missing, found.maker());
         }
-        return missing.isEmpty() ? "" : comment("In %s, %s".formatted(city, OwnersSettings.remedy(resource, missing)));
+        String root = hasOwnCertificate(found)
+                ? comment(
+                        "In %s, the %s has a customTLSSecret. Create the Secret %s with the key ca.crt, and copy root.crt of the operator's root into it, without root.key"
+                                .formatted(
+                                        city, resource.name(), authority(found).orElseThrow()))
+                : "";
+        return root
+                + (missing.isEmpty()
+                        ? ""
+                        : comment("In %s, %s".formatted(city, OwnersSettings.remedy(resource, missing))));
     }
 
     private static String comment(String text) {
@@ -98,7 +116,10 @@ final class InitOwners {
 
     private static void expose(ObjectNode missing, Maker maker) {
         switch (maker) {
-            case ZALANDO -> missing.put("enableMasterLoadBalancer", true);
+            case ZALANDO ->
+                missing.put("enableMasterLoadBalancer", true)
+                        .putArray("allowedSourceRanges")
+                        .add(OwnersSettings.NETWORKS);
             case PERCONA -> missing.putObject("expose").put("type", "LoadBalancer");
             case CRUNCHY -> missing.putObject("service").put("type", "LoadBalancer");
             case NONE, STACKGRES -> {}

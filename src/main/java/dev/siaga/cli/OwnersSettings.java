@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  * Git, if that is where it comes from.
  */
 final class OwnersSettings {
+    static final String NETWORKS = "CHANGE-ME-to-the-networks-of-all-cities";
+
     private static final String DYNAMIC = "dynamicConfiguration";
 
     private OwnersSettings() {}
@@ -35,6 +37,12 @@ final class OwnersSettings {
                 : crunchy(spec.path("patroni"), policy, slots);
         if (!wanted.isEmpty()) {
             missing.set("patroni", wanted);
+        }
+        // Without it, the load balancer admits only 127.0.0.1.
+        if (maker == Maker.ZALANDO
+                && spec.path("enableMasterLoadBalancer").asBoolean()
+                && spec.path("allowedSourceRanges").isEmpty()) {
+            missing.putArray("allowedSourceRanges").add(NETWORKS);
         }
         return missing;
     }

@@ -15,9 +15,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodAntiAffinity;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -107,8 +112,34 @@ final class PatroniObjects {
                         place(pod, topologyKey),
                         apart(pod, topologyKey),
                         ready(pod),
-                        FsGroup.opensDataFolder(pod)))
+                        FsGroup.opensDataFolder(pod),
+                        postgres(pod)))
                 .toList();
+    }
+
+    /** Asked only where it matters, since the caller may lack the right to use the proxy. */
+    private OptionalInt postgres(Pod pod) {
+        Map<String, String> annotations = pod.getMetadata().getAnnotations();
+        Optional<URI> api = MemberRecord.api(annotations)
+                .filter(_ -> Facts.Member.keepsLostSlots(MemberRecord.version(annotations)));
+        if (api.isEmpty()) {
+            return OptionalInt.empty();
+        }
+        try {
+            String status = cluster.client()
+                    .raw("/api/v1/namespaces/%s/pods/%s:%s:%d/proxy/patroni"
+                            .formatted(
+                                    city.namespace(),
+                                    api.get().getScheme(),
+                                    pod.getMetadata().getName(),
+                                    api.get().getPort()));
+            int version = JSON.readTree(Objects.requireNonNullElse(status, ""))
+                    .path("server_version")
+                    .asInt();
+            return version > 0 ? OptionalInt.of(version / 10_000) : OptionalInt.empty();
+        } catch (KubernetesClientException | JsonProcessingException _) {
+            return OptionalInt.empty();
+        }
     }
 
     private Optional<String> place(Pod pod, String topologyKey) {

@@ -3,6 +3,9 @@ package dev.siaga.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.siaga.cli.doctor.Facts;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -14,7 +17,7 @@ final class SlotFacts {
         Set<String> kept = new HashSet<>();
         Set<String> everywhere = new HashSet<>();
         section(config).properties().forEach(slot -> {
-            if (slot.getValue().path("type").asText("physical").equals("physical")) {
+            if (!isLogical(slot.getValue())) {
                 kept.add(slot.getKey());
                 if (!slot.getValue().path("cluster_type").asText().equals("primary")) {
                     everywhere.add(slot.getKey());
@@ -25,7 +28,28 @@ final class SlotFacts {
                 .path("parameters")
                 .path("max_slot_wal_keep_size")
                 .asText("-1");
-        return new Facts.Slots(Set.copyOf(kept), Set.copyOf(everywhere), !most.startsWith("-"));
+        return new Facts.Slots(Set.copyOf(kept), Set.copyOf(everywhere), !most.startsWith("-"), logical(config));
+    }
+
+    private static Optional<List<String>> logical(JsonNode config) {
+        List<String> permanent = section(config)
+                .propertyStream()
+                .filter(slot -> isLogical(slot.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        return Optional.of(permanent)
+                .filter(_ -> !permanent.isEmpty()
+                        || config.at("/postgresql/parameters/wal_level")
+                                .asText()
+                                .equals("logical"));
+    }
+
+    /** Patroni takes a slot with a database and a plugin for a logical one. */
+    private static boolean isLogical(JsonNode slot) {
+        return slot.path("type")
+                .asText(slot.has("database") ? "logical" : "physical")
+                .equals("logical");
     }
 
     /** Patroni goes by the first of these that isn't empty. */

@@ -8,6 +8,7 @@ import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Receipts;
 import dev.siaga.rules.watch.Ways;
 import dev.siaga.rules.words.City;
+import io.fabric8.kubernetes.api.model.Service;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The ways between the cities, as their operators have measured them and this city's API server tells it. */
 final class WayFacts {
+    private static final Pattern PRIVATE = Pattern.compile("(10|172\\.(1[6-9]|2\\d|3[01])|192\\.168)\\.\\d");
+
     private WayFacts() {}
 
     /** @param primary the city that holds primacy, if any does */
@@ -34,20 +40,50 @@ final class WayFacts {
                 .filter(city -> !city.equals(self))
                 .forEach(city -> Ways.between(all, self, city)
                         .ifPresent(way -> known.put(city.name(), DurationText.ofMoment(way))));
-        // Where a city stands by, its address leads nowhere.
-        List<String> silent =
-                primary.filter(city -> !city.equals(self) && !known.containsKey(city.name())).map(City::name).stream()
-                        .toList();
+        // Only this city's own measurements count: a firewall may be open in one direction.
+        Map<Boolean, List<String>> silent = estate.cities().stream()
+                .filter(city -> !city.equals(self)
+                        && all.get(self)
+                                .to()
+                                .getOrDefault(city, Optional.empty())
+                                .isEmpty())
+                .collect(Collectors.partitioningBy(
+                        city -> primary.equals(Optional.of(city)),
+                        Collectors.mapping(City::name, Collectors.toList())));
         boolean nearer = known.size() < estate.cities().size() - 1;
         return new Facts.Commits(
                 known,
-                silent,
+                silent.get(true),
+                silent.get(false),
                 Ways.toNearest(
                                 all,
                                 self,
                                 estate.cities(),
                                 Receipts.needed(estate.cities().size()))
                         .map(way -> (nearer ? "at most " : "") + DurationText.ofMoment(way)));
+    }
+
+    /** Empty if the address belongs to no Service of this namespace. */
+    static Optional<Facts.LoadBalancer> loadBalancer(List<Service> services, String address) {
+        return services.stream()
+                .filter(service -> Stream.ofNullable(service.getStatus())
+                        .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
+                        .flatMap(balancer -> balancer.getIngress().stream())
+                        .anyMatch(ingress -> address.equals(ingress.getIp()) || address.equals(ingress.getHostname())))
+                .findFirst()
+                .map(service -> new Facts.LoadBalancer(
+                        service.getMetadata().getName(),
+                        service.getSpec().getLoadBalancerSourceRanges(),
+                        PRIVATE.matcher(address).lookingAt()
+                                || service.getMetadata().getAnnotations().entrySet().stream()
+                                        .anyMatch(WayFacts::saysInternal)));
+    }
+
+    /** Azure has the word in the key, AWS and Google in the value. */
+    private static boolean saysInternal(Map.Entry<String, String> annotation) {
+        return annotation.getKey().endsWith("-internal")
+                ? annotation.getValue().equals("true")
+                : annotation.getValue().equalsIgnoreCase("internal");
     }
 
     private static Ways parsed(List<CityClusterStatus.Way> ways) {

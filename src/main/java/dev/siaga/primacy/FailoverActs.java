@@ -123,10 +123,7 @@ class FailoverActs {
                 unless(primacy.release(estate, r.epoch(), r.fenced()), "the quorum did not take the key back");
             case Follow f -> follow(estate, basis, f);
             case FailoverDecision.Reclone r -> reclone(estate, r);
-            case FailoverDecision.CloneAnew ignored -> {
-                recloning.forgetCluster(estate.local());
-                yield Optional.empty();
-            }
+            case FailoverDecision.CloneAnew _ -> recloning.cloneFirst(estate.local());
             case FailoverDecision.AwaitReceipts a -> {
                 serving(estate, estate.permit().epoch());
                 yield changes.make(estate, ConfigPatch.awaitReceipts(a.names()));

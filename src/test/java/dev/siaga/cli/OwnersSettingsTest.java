@@ -25,6 +25,8 @@ class OwnersSettingsTest {
             {}                                                       | {"synchronous_mode":1} | patroni: {synchronous_mode: true}
             patroni: {slots: {siaga_b: {type: physical}, own: {}}}   | {}                     | patroni: {slots: {siaga_b: {type: physical, cluster_type: primary}}}
             patroni: {slots: {siaga_b: {cluster_type: primary}}}     | {}                     |
+            enableMasterLoadBalancer: true                           | {}                     | allowedSourceRanges: [CHANGE-ME-to-the-networks-of-all-cities]
+            {enableMasterLoadBalancer: true, allowedSourceRanges: [10.0.0.0/8]} | {}          |
             """)
     void lines_are_named_that_zalandos_resource_lacks(String spec, String patroni, String missing) {
         assertMissing(Maker.ZALANDO, spec, patroni, missing);

@@ -125,7 +125,7 @@ class PlainPartsTest {
                         false,
                         Facts.FailedRewind.KEPT,
                         false,
-                        new Facts.Slots(Set.of(), Set.of(), false)),
+                        new Facts.Slots(Set.of(), Set.of(), false, Optional.empty())),
                 PatroniObjects.settings("{}"));
         Facts.Settings told = PatroniObjects.settings("""
                 {"ttl": 20, "failsafe_mode": "on", "synchronous_mode": "quorum",
@@ -133,7 +133,8 @@ class PlainPartsTest {
                  "slots": {"siaga_a": {"type": "physical"}, "siaga_b": {"cluster_type": "primary"}, "logical": {"type": "logical", "plugin": "x"}}}""");
         assertEquals(Duration.ofSeconds(20), told.timing().ttl());
         assertTrue(told.failsafe() && told.synchronous() && told.rewinds() && told.logsHints());
-        assertEquals(new Facts.Slots(Set.of("siaga_a", "siaga_b"), Set.of("siaga_a"), true), told.slots());
+        assertEquals(
+                new Facts.Slots(Set.of("siaga_a", "siaga_b"), Set.of("siaga_a"), true, Optional.empty()), told.slots());
         assertThrows(Problem.class, () -> PatroniObjects.settings("{"));
     }
 

@@ -11,11 +11,14 @@ import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.words.City;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The primary is in Jakarta: only its address answers, and the others have measured their ways to it. */
 class WayFactsTest {
@@ -30,6 +33,7 @@ class WayFactsTest {
                 new Facts.Commits(
                         new java.util.TreeMap<>(Map.of("bandung", "12ms", "surabaya", "40ms")),
                         List.of(),
+                        List.of("bandung", "surabaya"),
                         Optional.of("12ms")),
                 seenFrom(JAKARTA, cities));
     }
@@ -44,6 +48,36 @@ class WayFactsTest {
         var deaf = List.of(city(SURABAYA, "{city: bandung}, {city: jakarta}"));
 
         assertEquals(List.of("jakarta"), seenFrom(SURABAYA, deaf).silent());
+    }
+
+    @Test
+    void an_answer_in_the_other_direction_does_not_count() {
+        var oneWay = List.of(
+                city(JAKARTA, "{city: surabaya, roundTrip: 40ms}"),
+                city(SURABAYA, "{city: bandung, roundTrip: 9ms}, {city: jakarta}"));
+
+        assertEquals(List.of("jakarta"), seenFrom(SURABAYA, oneWay).silent());
+        assertEquals(List.of(), seenFrom(SURABAYA, oneWay).silentStandbys());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        10.1.2.3    | {}                                                                | true
+        203.0.113.7 | {}                                                                | false
+        203.0.113.7 | {networking.gke.io/load-balancer-type: Internal}                  | true
+        203.0.113.7 | {service.beta.kubernetes.io/azure-load-balancer-internal: "false"} | false
+        """)
+    void a_load_balancer_is_internal_by_its_address_or_an_annotation(
+            String address, String annotations, boolean internal) {
+        Service service = Serialization.unmarshal(
+                "metadata: {name: stream, annotations: %s}\nspec: {}\nstatus: {loadBalancer: {ingress: [{ip: %s}]}}"
+                        .formatted(annotations, address),
+                Service.class);
+
+        assertEquals(
+                Optional.of(new Facts.LoadBalancer("stream", List.of(), internal)),
+                WayFacts.loadBalancer(List.of(service), address));
+        assertEquals(Optional.empty(), WayFacts.loadBalancer(List.of(service), "10.9.9.9"));
     }
 
     private static Facts.Commits seenFrom(City self, List<CityCluster> cities) {

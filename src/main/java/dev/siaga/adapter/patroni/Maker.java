@@ -161,7 +161,7 @@ public enum Maker {
         };
     }
 
-    /** Whether its users can give the members a liveness probe. */
+    /** Whether its users can give the members a liveness probe with every version of it. Zalando's can from 2.0 on. */
     public boolean probes() {
         return this != ZALANDO;
     }

@@ -79,6 +79,14 @@ public record MemberRecord(String state, OptionalLong timeline) {
         }
     }
 
+    /** Where its REST interface listens. */
+    public static Optional<URI> api(Map<String, String> annotations) {
+        return read(annotations, text -> Fields.parse(text).text("api_url"))
+                .filter(url -> url.matches("https?://([\\w.-]+|\\[[0-9a-f:]+]):\\d+/patroni")
+                        && port(url).isPresent())
+                .map(URI::create);
+    }
+
     /** The version of the member's Patroni; empty where nothing is said that can be read. */
     public static Optional<String> version(Map<String, String> annotations) {
         return read(annotations, text -> Fields.parse(text).text("version"));

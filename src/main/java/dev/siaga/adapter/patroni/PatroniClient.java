@@ -141,11 +141,13 @@ public class PatroniClient {
     }
 
     /**
-     * Has this member give up its data and clone another one of its cluster, also in the middle of a start. Patroni
-     * answers when that has begun. It refuses it for the leader, and where nobody leads.
+     * Has this member give up its data and clone its leader, also in the middle of a start. By default it might
+     * restore a backup, which a standby city stopped making at its demotion. Patroni answers when the clone has begun.
+     * It refuses it for the leader, and where nobody leads.
      */
     public PatroniAnswer<Boolean> reinitialize(PatroniMember member) {
-        ObjectNode request = JsonNodeFactory.instance.objectNode().put("force", true);
+        ObjectNode request =
+                JsonNodeFactory.instance.objectNode().put("force", true).put("from_leader", true);
         return answer(ask(member, api -> api.reinitialize(address(member), authorization(member), request)), _ -> true);
     }
 

@@ -4,12 +4,60 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What keeps PostgreSQL from starting again, or Siaga from verifying its settings. */
+/** What PostgreSQL itself does after a restart or a failover, and whether Siaga can verify its settings. */
 final class DatabaseChecks {
     private DatabaseChecks() {}
 
     static List<Finding> of(Facts facts) {
-        return Stream.concat(dataFolder(facts).stream(), login(facts).stream()).toList();
+        return Stream.of(dataFolder(facts), login(facts), lostSlot(facts), logicalSlots(facts))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** PostgreSQL 18 refuses a physical slot that has lost its WAL, and earlier Patronis keep such a slot. */
+    private static Optional<Finding> lostSlot(Facts facts) {
+        String check = "Patroni's version";
+        List<Facts.Member> old =
+                members(facts).stream().filter(Facts.Member::keepsLostSlots).toList();
+        List<String> affected = old.stream()
+                .filter(member -> member.postgres().orElse(0) >= 18)
+                .map(Facts.Member::name)
+                .toList();
+        return Doctor.when(
+                        !affected.isEmpty(),
+                        Finding.fault(
+                                check,
+                                "%s: PostgreSQL 18 needs Patroni 4.1.4 or newer. With an older one, a city whose slot has lost its WAL never streams again"
+                                        .formatted(Doctor.some(affected)),
+                                "upgrade Patroni. Until then, drop such a slot on the primary with pg_drop_replication_slot"))
+                .or(
+                        () -> Doctor.when(
+                                old.stream()
+                                        .anyMatch(member -> member.postgres().isEmpty()),
+                                Finding.unknown(
+                                        check,
+                                        "Patroni didn't tell the version of PostgreSQL through the API server's proxy. PostgreSQL 18 needs Patroni 4.1.4 or newer")));
+    }
+
+    private static Optional<Finding> logicalSlots(Facts facts) {
+        return facts.settings() instanceof Known.Seen<Facts.Settings>(Facts.Settings settings)
+                ? settings.slots()
+                        .logical()
+                        .map(
+                                permanent -> Finding.advice(
+                                        "logical slots",
+                                        permanent.isEmpty()
+                                                ? "wal_level is logical. If a consumer such as Debezium has a slot, that slot is missing after the primary has moved to another city"
+                                                : "when the primary moves to another city, Patroni makes the slots %s again at the new position: their consumers miss the unread changes without an error"
+                                                        .formatted(Doctor.some(permanent)),
+                                        "let each consumer take a new snapshot after a move: see docs/operations.md, Logical replication"))
+                : Optional.empty();
+    }
+
+    private static List<Facts.Member> members(Facts facts) {
+        return facts.members() instanceof Known.Seen<List<Facts.Member>>(List<Facts.Member> members)
+                ? members
+                : List.of();
     }
 
     /**
@@ -17,12 +65,10 @@ final class DatabaseChecks {
      * operators do.
      */
     private static Optional<Finding> dataFolder(Facts facts) {
-        List<String> exposed = facts.members() instanceof Known.Seen<List<Facts.Member>>(List<Facts.Member> members)
-                ? members.stream()
-                        .filter(Facts.Member::groupWritable)
-                        .map(Facts.Member::name)
-                        .toList()
-                : List.of();
+        List<String> exposed = members(facts).stream()
+                .filter(Facts.Member::groupWritable)
+                .map(Facts.Member::name)
+                .toList();
         return Doctor.when(
                 !exposed.isEmpty() && facts.owner().name().equals("None"),
                 Finding.advice(

@@ -55,8 +55,12 @@ public final class Doctor {
                                         "clocks",
                                         skew -> clocks(skew, facts.timing().margin())),
                         facts.renewal().judged("quorum's latency", renewal -> renewal(renewal, facts)),
-                        facts.commits()
-                                .judged(WayChecks.CHECK, commits -> WayChecks.ways(commits, facts.commitsWait())))
+                        facts.commits().judged(WayChecks.CHECK, commits -> WayChecks.ways(commits, facts)),
+                        facts.loadBalancer()
+                                .judged(
+                                        WayChecks.BALANCER,
+                                        found -> found.map(WayChecks::loadBalancer).stream()
+                                                .toList()))
                 .flatMap(List::stream)
                 .sorted((one, other) -> one.verdict().compareTo(other.verdict()))
                 .toList();
@@ -144,7 +148,9 @@ public final class Doctor {
                 findings.add(Finding.unknown(check, "no operator has said yet (condition %s)".formatted(type)));
             } else if (condition.fails() && condition.reason().equals("NotGuarded") && facts.awaitsAdoption()) {
                 findings.add(awaited(check));
-            } else if (condition.fails() && (type.equals("PromotionCovered") || unavoidable(condition, facts))) {
+            } else if (condition.fails() && unavoidable(condition, facts)) {
+                findings.add(Finding.advice(check, condition.message(), MakerChecks.LIVENESS));
+            } else if (condition.fails() && type.equals("PromotionCovered")) {
                 findings.add(Finding.advice(check, condition.message(), SEE.formatted(type, condition.reason())));
             } else if (condition.fails()) {
                 findings.add(Finding.fault(check, condition.message(), SEE.formatted(type, condition.reason())));
@@ -159,7 +165,7 @@ public final class Doctor {
                 .toList();
     }
 
-    /** Nobody can put right what the maker has no setting for. */
+    /** Only advice, because the installed version of the maker may have no setting for it. */
     private static boolean unavoidable(Facts.Condition condition, Facts facts) {
         return condition.reason().equals("NoLivenessProbe") && !facts.owner().probes();
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
@@ -38,7 +39,8 @@ public record Facts(
         Known<Succession> succession,
         Known<Duration> skew,
         Known<Renewal> renewal,
-        Known<Commits> commits) {
+        Known<Commits> commits,
+        Known<Optional<LoadBalancer>> loadBalancer) {
 
     /**
      * The operator that made the Patroni cluster.
@@ -88,8 +90,9 @@ public record Facts(
      *
      * @param everywhere those that a standby city makes as well, where nobody reads from them
      * @param bounded whether a slot that nobody reads from may hold only so much
+     * @param logical the permanent logical slots; empty if {@code wal_level} allows no logical slot at all
      */
-    public record Slots(Set<String> kept, Set<String> everywhere, boolean bounded) {}
+    public record Slots(Set<String> kept, Set<String> everywhere, boolean bounded, Optional<List<String>> logical) {}
 
     /** What becomes of a member's data when Patroni can't rewind it. */
     public enum FailedRewind {
@@ -122,14 +125,25 @@ public record Facts(
             boolean logsHints,
             Slots slots) {}
 
-    /** One Pod of the city's Patroni cluster. {@code apart}: its affinity forbids another one at its place. {@code groupWritable}: the kubelet makes its data folder writable for the group at each start, and nothing in the Pod undoes that. */
+    /** One Pod of the city's Patroni cluster. {@code apart}: its affinity forbids another one at its place. {@code groupWritable}: the kubelet makes its data folder writable for the group at each start, and nothing in the Pod undoes that. {@code postgres}: PostgreSQL's major version, if it matters and Patroni has told it. */
     public record Member(
             String name,
             Optional<String> version,
             Optional<String> place,
             boolean apart,
             boolean ready,
-            boolean groupWritable) {}
+            boolean groupWritable,
+            OptionalInt postgres) {
+        /** Whether its Patroni is one of 4.1 that doesn't drop an invalidated slot. Earlier ones are refused anyway. */
+        public boolean keepsLostSlots() {
+            return keepsLostSlots(version);
+        }
+
+        public static boolean keepsLostSlots(Optional<String> version) {
+            return version.filter(number -> number.matches("4\\.1\\.[0-3](\\D.*)?"))
+                    .isPresent();
+        }
+    }
 
     /** A Secret that the CityCluster names, which of the keys it must have are missing, and whether the operator may read it. */
     public record Credentials(String secret, Known<Optional<List<String>>> missing, Known<Boolean> granted) {}
@@ -157,9 +171,19 @@ public record Facts(
      *
      * @param ways how long the way to each other city takes, in words; without those that nobody has measured
      * @param silent the primary's city, if its database has never answered this one's operator
+     * @param silentStandbys the other cities of which that is true
      * @param cost the way to the last city that is needed, in words; empty while too few are known
      */
-    public record Commits(SortedMap<String, String> ways, List<String> silent, Optional<String> cost) {}
+    public record Commits(
+            SortedMap<String, String> ways, List<String> silent, List<String> silentStandbys, Optional<String> cost) {}
+
+    /**
+     * The Service at this city's streaming address.
+     *
+     * @param sources the networks that it admits; empty if it admits all
+     * @param internal whether it has a known cloud's annotation for an internal load balancer, or a private address
+     */
+    public record LoadBalancer(String name, List<String> sources, boolean internal) {}
 
     boolean awaitsAdoption() {
         return guard instanceof Known.Seen<List<GuardPart>>(List<GuardPart> parts)

@@ -4,6 +4,9 @@ import java.util.List;
 
 /** Whose Patroni it is, and whether that operator and Siaga let each other be. */
 final class MakerChecks {
+    static final String LIVENESS =
+            "set spec.livenessProbe of the postgresql, which needs Zalando's operator 2.0. Without it, PostgreSQL goes on writing after Patroni has frozen or crashed, and only Siaga's operator ends it";
+
     private static final String CHECK = "maker";
 
     private MakerChecks() {}
@@ -15,14 +18,22 @@ final class MakerChecks {
                         .judged(
                                 CHECK,
                                 missing -> List.of(missing.map(remedy -> undone(owner, remedy))
-                                        .orElseGet(() -> Finding.good(CHECK, owner.name())))));
+                                        .orElseGet(() -> recognised(owner)))));
+    }
+
+    private static Finding recognised(Facts.Owner owner) {
+        return owner.name().equals("Crunchy")
+                ? Finding.advice(
+                        CHECK,
+                        "Siaga is untried with Crunchy's PGO. It is tested with Percona's operator, which was made from PGO",
+                        "try a switchover and a drill before you rely on it")
+                : Finding.good(CHECK, owner.name());
     }
 
     private static Finding undone(Facts.Owner owner, String remedy) {
         return Finding.fault(
                 CHECK,
-                "the operator of %s writes settings to Patroni at each sync that Siaga can't work with"
-                        .formatted(owner.name()),
+                "the operator of %s applies settings at each sync that Siaga can't work with".formatted(owner.name()),
                 remedy);
     }
 }

@@ -1,24 +1,65 @@
 package dev.siaga.cli.doctor;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether the primary's address answers this city's operator, and what synchronous replication costs, or would. */
+/** Whether the other cities' addresses answer this city's operator, whom its own address admits, and what synchronous replication costs, or would. */
 final class WayChecks {
     static final String CHECK = "ways to other cities";
 
+    static final String BALANCER = "streaming address";
     private static final String COST = "cost of a commit";
 
     private WayChecks() {}
 
-    static List<Finding> ways(Facts.Commits commits, boolean awaited) {
-        return List.of(
-                commits.silent().isEmpty()
-                        ? Finding.good(CHECK, "nothing keeps this city's operator from the primary's database")
-                        : silent(commits, awaited),
-                commits.cost()
-                        .map(time -> Finding.good(COST, there(commits) + ": " + cost(awaited, time)))
-                        .orElseGet(() -> Finding.unknown(COST, "no way is known yet: it is measured to the primary")));
+    static List<Finding> ways(Facts.Commits commits, Facts facts) {
+        boolean awaited = facts.commitsWait();
+        List<Finding> findings = new ArrayList<>();
+        if (!commits.silent().isEmpty()) {
+            findings.add(silent(commits, awaited));
+        }
+        if (!commits.silentStandbys().isEmpty()) {
+            findings.add(silentStandbys(String.join(" and ", commits.silentStandbys()), facts.owner()));
+        }
+        if (findings.isEmpty()) {
+            findings.add(
+                    Finding.good(CHECK, "PostgreSQL answers this city's operator at the address of every other city"));
+        }
+        findings.add(commits.cost()
+                .map(time -> Finding.good(COST, there(commits) + ": " + cost(awaited, time)))
+                .orElseGet(() -> Finding.unknown(COST, "no way is known yet: it is measured to the primary")));
+        return findings;
+    }
+
+    /** The Services of the known operators lead to a standby leader too. One that selects only a primary leads nowhere. */
+    private static Finding silentStandbys(String cities, Facts.Owner owner) {
+        String message = "PostgreSQL doesn't answer this city's operator at the streaming address of " + cities;
+        return owner.name().equals("None")
+                ? Finding.unknown(
+                        CHECK,
+                        message + ". That is normal while a city is a standby, so only a switchover tests its address")
+                : Finding.advice(
+                        CHECK,
+                        message + ": after a failover there, this city may be unable to stream or write",
+                        "let this city reach it: the source ranges of its load balancer, firewalls, network policies, streaming.host and port of that CityCluster");
+    }
+
+    static Finding loadBalancer(Facts.LoadBalancer service) {
+        String name = "the Service " + service.name();
+        if (!service.sources().isEmpty() && service.sources().stream().allMatch(source -> source.startsWith("127."))) {
+            return Finding.fault(
+                    BALANCER,
+                    name + " admits only 127.0.0.1: no other city can stream or write here",
+                    "put the networks of all cities into its loadBalancerSourceRanges; with Zalando's operator, into spec.allowedSourceRanges");
+        }
+        return service.internal()
+                        || !service.sources().isEmpty() && !service.sources().contains("0.0.0.0/0")
+                ? Finding.good(BALANCER, name + " isn't open to the internet")
+                : Finding.advice(
+                        BALANCER,
+                        name + " may be open to the internet",
+                        "set its loadBalancerSourceRanges, and ask for an internal load balancer: see docs/install.md");
     }
 
     private static Finding silent(Facts.Commits commits, boolean awaited) {

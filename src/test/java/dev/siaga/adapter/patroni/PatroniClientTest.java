@@ -107,7 +107,9 @@ class PatroniClientTest {
         RecordingMember member = member(200, "reinitialize started");
 
         assertEquals(new Answered<>(true), client.reinitialize(member.with(ORDERS)));
-        assertEquals(List.of("POST /reinitialize Basic c2lhZ2E6czNjcmV0Og== {\"force\":true}"), member.requests());
+        assertEquals(
+                List.of("POST /reinitialize Basic c2lhZ2E6czNjcmV0Og== {\"force\":true,\"from_leader\":true}"),
+                member.requests());
     }
 
     @ParameterizedTest

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class ResourcePatchTest {
     @Test
     void a_promotion_leaves_standby_there_but_off() {
-        assertPatch("{\"spec\":{\"standby\":{\"enabled\":false}}}", ConfigPatch.promote());
+        assertPatch("""
+                {"spec":{"standby":{"enabled":false},"patroni":{"dynamicConfiguration":{"standby_cluster":null}}}}""", ConfigPatch.promote());
     }
 
     @Test
@@ -30,7 +31,7 @@ class ResourcePatchTest {
     @Test
     void all_else_keeps_the_names_that_Patroni_has_for_it() {
         assertPatch("""
-                {"spec":{"standby":{"enabled":false},"patroni":{"dynamicConfiguration":{\
+                {"spec":{"standby":{"enabled":false},"patroni":{"dynamicConfiguration":{"standby_cluster":null,\
                 "postgresql":{"parameters":{"default_transaction_read_only":null}},"siaga":null}}}}""", ConfigPatch.promote().and(ConfigPatch.openWrites(Evidence.Writes.CLOSED)));
     }
 

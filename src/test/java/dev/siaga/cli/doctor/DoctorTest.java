@@ -10,6 +10,7 @@ import dev.siaga.rules.failover.Timing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class DoctorTest extends ExaminedCity {
                                 true,
                                 Facts.FailedRewind.GUARDED,
                                 true,
-                                new Facts.Slots(Set.of("siaga_bandung"), Set.of(), true)))),
+                                new Facts.Slots(Set.of("siaga_bandung"), Set.of(), true, Optional.empty())))),
                 mistake("slot for bandung", d -> d.settings = Known.seen(slotted(Set.of("siaga_bandung"), false))),
                 mistake("members", d -> d.members = Known.seen(List.of())),
                 mistake(
@@ -73,8 +74,14 @@ class DoctorTest extends ExaminedCity {
                                 Known.seen(List.of(member("db-0", "4.1.5", "a"), member("db-1", "4.1.5", "a")))),
                 mistake(
                         "anti-affinity",
-                        d -> d.members = Known.seen(List.of(
-                                new Facts.Member("db-0", Optional.of("4.1.5"), Optional.of("a"), false, true, false)))),
+                        d -> d.members = Known.seen(List.of(new Facts.Member(
+                                "db-0",
+                                Optional.of("4.1.5"),
+                                Optional.of("a"),
+                                false,
+                                true,
+                                false,
+                                OptionalInt.empty())))),
                 mistake("disruption budget", d -> d.budget = Known.seen(new Facts.Budget(List.of()))),
                 mistake("disruption budget", d -> d.budget = Known.seen(new Facts.Budget(List.of("one", "two")))),
                 mistake("Secret rest", d -> d.missingKeys = Optional.empty()),

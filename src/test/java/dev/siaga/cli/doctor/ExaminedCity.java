@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ abstract class ExaminedCity {
     Known<Facts.Renewal> renewal = Known.seen(new Facts.Renewal(100, Duration.ofMillis(40)));
     Facts.Commits commits = commits();
     Facts.Guards guards = new Facts.Guards(true, true, false, List.of(), List.of());
+    Optional<Facts.LoadBalancer> loadBalancer = Optional.empty();
     boolean commitsWait;
     boolean logsIn = true;
     List<Facts> others = List.of();
@@ -85,12 +87,16 @@ abstract class ExaminedCity {
                 succession,
                 skew,
                 renewal,
-                Known.seen(commits));
+                Known.seen(commits),
+                Known.seen(loadBalancer));
     }
 
     static Facts.Commits commits(String... silent) {
         return new Facts.Commits(
-                new TreeMap<>(Map.of("surabaya", "40ms", "bandung", "12ms")), List.of(silent), Optional.of("12ms"));
+                new TreeMap<>(Map.of("surabaya", "40ms", "bandung", "12ms")),
+                List.of(silent),
+                List.of(),
+                Optional.of("12ms"));
     }
 
     List<String> advised() {
@@ -118,7 +124,7 @@ abstract class ExaminedCity {
     }
 
     static Facts.Member member(String name, String version, String place) {
-        return new Facts.Member(name, Optional.of(version), Optional.of(place), true, true, false);
+        return new Facts.Member(name, Optional.of(version), Optional.of(place), true, true, false, OptionalInt.empty());
     }
 
     static Facts.Settings slotted(Set<String> everywhere, boolean bounded) {
@@ -126,7 +132,7 @@ abstract class ExaminedCity {
     }
 
     static Facts.Slots slots(Set<String> everywhere, boolean bounded) {
-        return new Facts.Slots(Set.of("siaga_bandung", "siaga_surabaya"), everywhere, bounded);
+        return new Facts.Slots(Set.of("siaga_bandung", "siaga_surabaya"), everywhere, bounded, Optional.empty());
     }
 
     static Facts.Settings settings(Timing.PatroniTiming timing, boolean failsafe, boolean paused) {
