@@ -519,6 +519,7 @@ spec:
               containers:
               - name: "operator"
                 image: "ghcr.io/siaga-dev/siaga:0.1.0"
+                imagePullPolicy: "IfNotPresent"
                 ports:
                 - name: "http"
                   containerPort: 8080

@@ -27,6 +27,7 @@ spec:
       containers:
         - name: operator
           image: ghcr.io/siaga-dev/siaga
+          imagePullPolicy: IfNotPresent # a replica must start while the registry is unreachable
           ports:
             - {name: http, containerPort: 8080}
           envFrom:

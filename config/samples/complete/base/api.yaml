@@ -95,4 +95,5 @@ kind: Service
 metadata: {name: orders-api-local}
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: [10.0.0.0/8] # the networks of all cities
   ports: [{name: service, port: 80}]

@@ -1,4 +1,4 @@
-# A base backup each night, of a standby member; kept for a week, with the log that belongs to them. CityCluster.spec.backups
+# A base backup each night, of a standby member; kept for a week. CityCluster.spec.backups
 # watches when it last succeeded.
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -33,7 +33,7 @@ spec:
                   pg_basebackup -D "$to.part" -Ft -z -X stream --checkpoint=fast
                   mv "$to.part" "$to"
                   find /backups -mindepth 1 -maxdepth 1 -mtime +7 -exec rm -rf {} +
-                  find /archive -type f ! -name '*.history' -mtime +9 -delete # which timelines there were is never forgotten
+                  [ ! -d /archive ] || find /archive -type f ! -name '*.history' -mtime +9 -delete # which timelines there were is never forgotten
               env:
                 - {name: PGHOST, value: orders-ro} # Siaga's Service: the nearest streaming member
                 - {name: PGUSER, value: replicator}
@@ -45,9 +45,6 @@ spec:
               securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
               volumeMounts:
                 - {name: backups, mountPath: /backups}
-                - {name: archive, mountPath: /archive}
           volumes:
             - name: backups
               persistentVolumeClaim: {claimName: orders-backups}
-            - name: archive
-              persistentVolumeClaim: {claimName: orders-archive}

@@ -1,4 +1,4 @@
-# In place of the complete sample's: no archive.
+# No archive.
 bootstrap:
   dcs:
     postgresql:

@@ -1,21 +1,14 @@
-# The complete sample's Patroni, small enough to try things on: little memory, small disks of the default StorageClass,
-# no archive.
+# The complete sample's Patroni, small enough to try things on: little memory, small disks of the default StorageClass.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
   - target: {kind: StatefulSet, name: orders-db}
     patch: |
       - {op: replace, path: /spec/template/spec/containers/0/resources, value: {requests: {cpu: 100m, memory: 256Mi}}}
-      - {op: test, path: /spec/template/spec/volumes/1/name, value: archive}
-      - {op: remove, path: /spec/template/spec/volumes/1}
-      - {op: test, path: /spec/template/spec/containers/0/volumeMounts/2/name, value: archive}
-      - {op: remove, path: /spec/template/spec/containers/0/volumeMounts/2}
       - {op: remove, path: /spec/volumeClaimTemplates/0/spec/storageClassName}
       - {op: replace, path: /spec/volumeClaimTemplates/0/spec/resources/requests/storage, value: 1Gi}
   - patch: |
       {$patch: delete, apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: ssd-retain}}
-  - patch: |
-      {$patch: delete, apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: orders-archive}}
 configMapGenerator:
   - name: patroni
     behavior: merge

@@ -2,7 +2,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: orders
-resources: [namespace.yaml, storage.yaml, archive.yaml, credentials.yaml, patroni.yaml, members, ../../../../guards]
+resources: [namespace.yaml, storage.yaml, credentials.yaml, patroni.yaml, members, ../../../../guards]
 configMapGenerator:
   - name: patroni
-    files: [10-estate.yml, 12-promotion.yml, 14-archive.yml]
+    files: [10-estate.yml, 12-promotion.yml]

@@ -54,11 +54,13 @@ spec:
     - {name: patroni, port: 8008}
 ---
 # The address that other cities stream from: CityCluster.spec.streaming.host. Without a primary here it leads nowhere, on purpose.
+# In a cloud, ask for an internal load balancer for this Service and the next: see docs/install.md.
 apiVersion: v1
 kind: Service
 metadata: {name: orders-db-stream}
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: [10.0.0.0/8] # the networks of all cities
   selector: {application: patroni, cluster-name: orders-db, role: primary}
   ports: [{name: postgresql, port: 5432}]
 ---
@@ -68,5 +70,6 @@ kind: Service
 metadata: {name: orders-db-read}
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: [10.0.0.0/8] # the networks of all cities
   selector: {application: patroni, cluster-name: orders-db, database: orders}
   ports: [{name: postgresql, port: 5432}]

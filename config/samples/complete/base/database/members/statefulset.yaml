@@ -38,6 +38,11 @@ spec:
               data=/var/lib/postgresql/data/pgdata
               # Some storage drivers apply fsGroup whatever the policy says.
               [ ! -d "$data" ] || chmod 0700 "$data"
+              # Without its archive, PostgreSQL would keep all WAL until the disk is full.
+              if [ ! -d /archive ] && grep -qs ' /archive/' "$data/patroni.dynamic.json"; then
+                echo "This database archives its WAL to /archive, which isn't mounted: add the component archive." >&2
+                exit 1
+              fi
               /etc/patroni/guard-rewind.sh --announce
               # The end of a killed database's log is read before Patroni hides it. If that fails, Patroni starts all the same.
               exec patroni "$(python3 /etc/patroni/log-end.py --data "$data" /etc/patroni || echo /etc/patroni)"
@@ -91,7 +96,6 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/postgresql/data}
             - {name: configuration, mountPath: /etc/patroni, readOnly: true}
-            - {name: archive, mountPath: /archive}
       volumes:
         - name: configuration
           projected:
@@ -100,8 +104,6 @@ spec:
               - configMap: {name: patroni}
               - configMap: {name: patroni-city}
               - configMap: {name: siaga-guards}
-        - name: archive
-          persistentVolumeClaim: {claimName: orders-archive}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:
