@@ -1,7 +1,13 @@
 # The part of the Makefile for demos, faults, benchmarks and campaigns.
 ##@ Lab
 RUN ?= run/lab
-IMAGES ?= $(RUN)/images.json
+# The release from which the upgrade is tested.
+EARLIER = 74311047
+
+# What Siaga's image is built on. It needs the network, and the lab's sandbox has none.
+.PHONY: image-base
+image-base: jdk
+	@tools/image-base $(if $(SIAGA_NATIVE),native target/image/native-base,"$(JDK)" target/image/base) >/dev/null
 
 # Compiled again only after a change, so that a try is up within a minute.
 TRY = target/test-classes/dev/siaga/lab/tryout/TryMain.class
@@ -15,17 +21,18 @@ try: jdk target/test.classpath $(TRY) ## Try manifests in one city: FILE=my.yaml
 	@$(IN_SANDBOX) dev.siaga.lab.tryout.TryMain $(RUN) "$$FILE"
 
 .PHONY: demo
-demo: preflight target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; MAKER=zalando or percona: databases that their operators make)
-	@tools/install $(MAKER) >/dev/null
+demo: preflight image-base target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; MAKER=zalando or percona: databases that their operators make)
+	@tools/install $(MAKER:percona=percona-operator) >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(IN_SANDBOX) dev.siaga.lab.estate.DemoMain $(RUN) $(if $(KEEP),keep) $(MAKER)
 
 .PHONY: fault
 fault: HEAP = 768m
-fault: jdk $(if $(NAME),preflight) target/test.classpath ## One fault on three real cities, by itself: NAME=power-cut; without a name lists all
+fault: jdk $(if $(NAME),preflight image-base) target/test.classpath ## One fault on three real cities, by itself: NAME=power-cut; without a name lists all
 	@$(MVN) -q $(if $(NAME),package -DskipTests,test-compile)
 	@$(JAVA_OF_TESTS) dev.siaga.lab.estate.FaultMain $(if $(NAME),find "$(NAME)")
-	$(if $(NAME),@tools/install $(if $(filter traced-%,$(NAME)),tracing) $(if $(filter zalando-%,$(NAME)),zalando) >/dev/null)
+	$(if $(NAME),@tools/install $(if $(filter traced-%,$(NAME)),tracing) $(if $(filter zalando-%,$(NAME)),zalando) $(if $(filter percona-%,$(NAME)),percona-operator) >/dev/null)
+	$(if $(filter upgrade,$(NAME)),@tools/earlier-release $(EARLIER) >/dev/null)
 	$(if $(NAME),@$(IN_SANDBOX) dev.siaga.lab.estate.FaultMain play "$(NAME)")
 
 # The tests of Patroni start Quarkus, which looks for Maven's settings in Maven's own folder.
@@ -44,13 +51,13 @@ facts: jdk target/test.classpath target/quarkus-app/quarkus-run.jar ## What Siag
 	@PATRONI=$(OLDER_PATRONI) $(call PATRONI_FACTS,4.0)
 
 .PHONY: demo-incident
-demo-incident: preflight target/test.classpath ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)
+demo-incident: preflight image-base target/test.classpath ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(IN_SANDBOX) dev.siaga.lab.estate.IncidentDemoMain $(RUN) $(if $(KEEP),keep)
 
 .PHONY: demo-scenarios
-demo-scenarios: preflight target/test.classpath ## The six scenarios of the design, judged by writers, readers and customers in every city (KEEP=1 leaves the cities running)
+demo-scenarios: preflight image-base target/test.classpath ## The six scenarios of the design, judged by writers, readers and customers in every city (KEEP=1 leaves the cities running)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(IN_SANDBOX) dev.siaga.lab.estate.ScenariosDemoMain $(RUN) $(if $(KEEP),keep)
@@ -60,10 +67,10 @@ CACHED = test -n "$(SIAGA_NATIVE)" || test target/operator.aot -nt target/quarku
 
 RUNS ?= 3
 .PHONY: bench-failover
-bench-failover: jdk target/test.classpath ## Every fault on Siaga and on one Patroni cluster stretched over the same cities, RUNS= rounds, SCENARIO= for some (docs/performance.md)
+bench-failover: preflight image-base target/test.classpath ## Every fault on Siaga and on one Patroni cluster stretched over the same cities, RUNS= rounds, SCENARIO= for some (docs/performance.md)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
-	@$(CACHED)
+	@test -n "$(SIAGA_NATIVE)" || $(MAKE) --no-print-directory image
 	@$(IN_SANDBOX) dev.siaga.lab.estate.BenchMain $(RUN) $(RUNS) $(SCENARIO)
 
 SLOS ?= 1000
@@ -106,7 +113,7 @@ SOAK ?= run/lab/soak
 CHAOS_FIRST = $(if $(filter command environment,$(firstword $(origin FIRST))),$(FIRST),next)
 .PHONY: chaos
 chaos: HEAP = 768m
-chaos: jdk target/test.classpath ## Random faults on three real cities for MINUTES=, from SEED=, under clients; goes on where CHAOS= left off (FIRST=k EPISODES=1 plays one again; docs/testing.md)
+chaos: preflight image-base target/test.classpath ## Random faults on three real cities for MINUTES=, from SEED=, under clients; goes on where CHAOS= left off (FIRST=k EPISODES=1 plays one again; docs/testing.md)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(IN_SANDBOX) dev.siaga.lab.chaos.ChaosMain $(CHAOS) $(MINUTES) $(SEED) $(CHAOS_FIRST) $(or $(EPISODES),all)
@@ -114,18 +121,17 @@ chaos: jdk target/test.classpath ## Random faults on three real cities for MINUT
 .PHONY: soak
 soak: HEAP = 768m
 soak: MINUTES = 240
-soak: jdk target/test.classpath ## MINUTES= (four hours) of three cities in which nothing goes wrong: memory, threads, sockets and writes must stay flat (docs/testing.md)
+soak: preflight image-base target/test.classpath ## MINUTES= (four hours) of three cities in which nothing goes wrong: memory, threads, sockets and writes must stay flat (docs/testing.md)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(IN_SANDBOX) dev.siaga.lab.soak.SoakMain $(SOAK) $(MINUTES)
 
 .PHONY: lab-up
-lab-up: jdk target/test.classpath ## Start three empty cities and stay until Ctrl-C (IMAGES= what image names stand for, RUN= where its files go)
+lab-up: preflight image-base target/test.classpath ## Start three empty cities and stay until Ctrl-C (RUN= where its files go)
 	@tools/install >/dev/null
-	$(MVN) -q test-compile
-	@mkdir -p $(RUN); test -e $(IMAGES) || echo '{}' >$(IMAGES)
+	@$(MVN) -q package -DskipTests
 	@tools/sandbox/run "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djava.util.logging.manager=org.jboss.logmanager.LogManager \
-	  -cp target/test-classes:target/classes:$$(cat target/test.classpath) dev.siaga.lab.LabMain up $(RUN) $(IMAGES)
+	  -cp target/test-classes:target/classes:$$(cat target/test.classpath) dev.siaga.lab.LabMain up $(RUN)
 
 .PHONY: lab
 lab: jdk ## Speak to a running lab: make lab VERB="power-cut jakarta"; VERB=help lists the verbs

@@ -13,4 +13,4 @@ spec:
     metadata: {labels: {app: siaga}}
     spec:
       containers:
-      - {name: siaga, image: lab/web}
+      - {name: siaga, image: "lab.invalid/web:lab"}

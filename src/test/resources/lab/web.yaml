@@ -11,7 +11,7 @@ spec:
       terminationGracePeriodSeconds: 2
       containers:
       - name: web
-        image: lab/web
+        image: "lab.invalid/web:lab"
         ports: [{containerPort: 8080}]
         readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 1}
 ---

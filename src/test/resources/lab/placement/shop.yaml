@@ -13,7 +13,7 @@ spec:
       terminationGracePeriodSeconds: 2
       containers:
         - name: shop
-          image: ghcr.io/siaga-dev/lab-api
+          image: ghcr.io/siaga-dev/lab-api:lab
           ports:
             - {name: http, containerPort: 8080}
           readinessProbe:
@@ -34,7 +34,7 @@ spec:
       terminationGracePeriodSeconds: 2
       containers:
         - name: shop
-          image: ghcr.io/siaga-dev/lab-api
+          image: ghcr.io/siaga-dev/lab-api:lab
           ports:
             - {name: http, containerPort: 8080}
           readinessProbe:

@@ -3,7 +3,8 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: siaga-system
-resources: ["{{here}}/../../../../../config/base"]
+resources: ["{{here}}/{{base}}"]
+images: [{name: ghcr.io/siaga-dev/siaga, newTag: "{{tag}}"}]
 replicas: [{name: siaga, count: {{replicas}}}]
 configMapGenerator:
   - name: siaga-city

@@ -65,6 +65,11 @@ public final class CertificateAuthority {
         return new CertificateAuthority(certificate, key, Clock.fixed(end.minus(LIFETIME), ZoneOffset.UTC));
     }
 
+    /** Its own certificate and key, for somebody else to sign with. */
+    public Credentials credentials() {
+        return new Credentials(certificatePem(), Pem.ofEcKey(key));
+    }
+
     public String certificatePem() {
         return Pem.of(certificate);
     }

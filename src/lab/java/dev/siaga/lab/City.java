@@ -76,6 +76,10 @@ public record City(String name, int number, int kilometres) {
         return "10." + (100 + number) + ".0.1";
     }
 
+    public String dnsIp() {
+        return "10." + (100 + number) + ".0.10";
+    }
+
     public String apiServerUrl() {
         return "https://" + hostIp() + ":6443";
     }

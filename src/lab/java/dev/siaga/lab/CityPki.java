@@ -2,11 +2,10 @@ package dev.siaga.lab;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
- * The certificates and kubeconfigs of one city's Kubernetes, written into one folder. The lab's kubelet is an administrator: it
- * plays several Nodes, the proxy and the volume provisioner at once, which no one Node's identity may do.
- */
+ * The certificates and kubeconfigs of one city's Kubernetes, written into one folder. */
 final class CityPki {
     private final Folder folder;
     private final City city;
@@ -27,10 +26,19 @@ final class CityPki {
         pki.folder.write("service-accounts.pub", Pem.of(serviceAccounts.getPublic()));
         pki.kubeconfig("controller-manager", pki.authority.kubernetesUser("CN=system:kube-controller-manager"));
         pki.kubeconfig("scheduler", pki.authority.kubernetesUser("CN=system:kube-scheduler"));
-        pki.kubeconfig("kubelet", pki.authority.kubernetesUser("O=system:masters,CN=lab-kubelet"));
+        pki.folder.write("kubelet-client", pki.authority.client("O=system:masters,CN=kube-apiserver"));
         var admin = pki.authority.kubernetesUser("O=system:masters,CN=admin");
         cityFolder.write("admin.kubeconfig", pki.kubeconfig("admin", admin));
         return pki;
+    }
+
+    /** Each Node has an identity of its own, with the rights of a Node. */
+    void writeForNode(String name, Folder node) {
+        node.write("ca.crt", authority.certificatePem());
+        Map.of("kubelet", "O=system:nodes,CN=system:node:" + name, "kube-proxy", "CN=system:kube-proxy")
+                .forEach((program, user) -> node.write(
+                        program + ".kubeconfig",
+                        new Kubeconfig(city, authority.certificatePem(), authority.kubernetesUser(user)).text()));
     }
 
     private List<String> apiServerNames() {

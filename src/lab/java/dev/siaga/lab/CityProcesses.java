@@ -45,8 +45,7 @@ final class CityProcesses implements AutoCloseable {
         if (power instanceof On) {
             return;
         }
-        // Mounts stay shared where they were: a Pod's network namespace that the kubelet makes must be seen outside,
-        // too.
+        // Mounts stay shared where they were: see Network.
         var command =
                 List.of("unshare", "--pid", "--fork", "--kill-child=KILL", "--mount", "--propagation", "unchanged");
         var launcher =
@@ -108,11 +107,6 @@ final class CityProcesses implements AutoCloseable {
         if (signal == Signal.KILL) {
             awaitEnd(launcher);
         }
-    }
-
-    /** Runs a short command in the city's process namespace, where the pids that its kubelet wrote down mean something. */
-    synchronized String run(String... command) {
-        return Command.run(join(enter(), List.of(command)));
     }
 
     synchronized boolean isRunning(String name) {

@@ -10,10 +10,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Opens a client on a kubeconfig. It doesn't retry: who awaits a condition asks again, and a fault should show at once. */
 final class Clients {
     private static final Silence AFTER_POWER_CUT = new Silence(Duration.ofSeconds(10), Duration.ZERO);
+
+    /** While the Nodes keep the processors busy, loading a class can take seconds. Held here, or its level would be forgotten. */
+    private static final Logger BLOCKED_THREADS = Logger.getLogger("io.vertx.core.impl.BlockedThreadChecker");
+
+    static {
+        BLOCKED_THREADS.setLevel(Level.OFF);
+    }
 
     private Clients() {}
 

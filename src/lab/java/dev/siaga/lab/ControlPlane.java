@@ -45,6 +45,10 @@ final class ControlPlane {
         auditLog = city + "-" + UUID.randomUUID() + ".log";
     }
 
+    CityPki pki() {
+        return pki;
+    }
+
     /** Enough to store objects and judge admission. */
     void startApi() {
         processes.start(etcd());
@@ -131,7 +135,11 @@ final class ControlPlane {
                 "--service-account-key-file=" + pki.file("service-accounts.pub"),
                 "--service-account-signing-key-file=" + pki.file("service-accounts.key"),
                 "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
-                "--authorization-mode=RBAC",
+                "--authorization-mode=Node,RBAC",
+                "--enable-admission-plugins=NodeRestriction",
+                "--kubelet-client-certificate=" + pki.file("kubelet-client.crt"),
+                "--kubelet-client-key=" + pki.file("kubelet-client.key"),
+                "--kubelet-preferred-address-types=InternalIP",
                 "--service-cluster-ip-range=" + city.serviceNetwork(),
                 "--profiling=false"));
         command.addAll(audit());
@@ -160,8 +168,8 @@ final class ControlPlane {
                         "--root-ca-file=" + pki.file("ca.crt"),
                         "--use-service-account-credentials=true",
                         "--bind-address=127.0.0.1",
-                        // The lab's kubelet renews its Nodes' leases every 10 s; three quarters of a miss more is a
-                        // dead node.
+                        "--flex-volume-plugin-dir=" + folder.file("volume-plugins"),
+                        // A kubelet renews its Node's lease every 10 s.
                         "--node-monitor-grace-period=18s",
                         "--node-monitor-period=2s",
                         "--concurrent-deployment-syncs=2",

@@ -42,7 +42,7 @@ public final class JavaProgram {
     }
 
     /** Absolute: a process that enters a city's mounts loses its working folder. */
-    private static String classPath() {
+    public static String classPath() {
         var path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         return Arrays.stream(path.split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath().toString())

@@ -32,8 +32,8 @@ public final class Lab implements AutoCloseable {
         network = Network.create(layout.cities());
         quorum = Quorum.create(layout.cities(), tools, run);
         everyCity()
-                .forEach(city ->
-                        cities.put(city, new LabCity(city, run, network, quorum, tools, images.toAbsolutePath())));
+                .forEach(city -> cities.put(
+                        city, new LabCity(city, run, network, quorum, tools, images.toAbsolutePath(), layout.nodes())));
         layout.disks().forEach((city, size) -> cities.get(city).limitDisk(size));
     }
 
@@ -41,7 +41,7 @@ public final class Lab implements AutoCloseable {
      * Brings three cities up, in parallel, until each can run Pods and the quorum answers.
      *
      * @param runFolder takes data, kubeconfigs and {@code logs/}; what an earlier lab left there is removed
-     * @param images the file that says which local program an image name stands for
+     * @param images the store with which each Node starts, from {@code LabImages}
      */
     public static Lab start(Path runFolder, Path images, Progress progress) {
         return start(runFolder, images, Layout.THREE, progress);
@@ -208,7 +208,7 @@ public final class Lab implements AutoCloseable {
         return city(city).runInPod(namespace, pod, line);
     }
 
-    /** Every process of the city dies at once and its network falls silent: Pods, control plane, quorum member, kubelet. */
+    /** Every process of the city dies at once and its network falls silent: Pods, control plane, quorum member, Nodes. */
     public void powerCut(String city) {
         city(city).powerCut();
     }

@@ -1,7 +1,6 @@
 package dev.siaga.lab;
 
-import dev.siaga.lab.kubelet.GivenAddresses;
-import dev.siaga.lab.kubelet.Names;
+import dev.siaga.lab.node.PodAddresses;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -14,7 +13,6 @@ import java.util.Optional;
 
 /** One running city: its addresses, its processes, and the way in for an administrator. */
 public final class LabCity implements AutoCloseable {
-    private static final int NODES = 3;
 
     private final City city;
     private final Folder folder;
@@ -22,10 +20,10 @@ public final class LabCity implements AutoCloseable {
     private final CityProcesses processes;
     private final ControlPlane controlPlane;
     private final Quorum quorum;
-    private final ProcessSpec kubelet;
+    private final NodePool nodes;
     private final KubernetesClient client;
 
-    LabCity(City city, Folder run, Network network, Quorum quorum, Tools tools, Path images) {
+    LabCity(City city, Folder run, Network network, Quorum quorum, Tools tools, Path images, int nodeCount) {
         this.city = city;
         this.network = network;
         folder = run.folder(city.name());
@@ -33,7 +31,7 @@ public final class LabCity implements AutoCloseable {
         processes = new CityProcesses(city, logs);
         controlPlane = new ControlPlane(city, processes, folder, tools);
         this.quorum = quorum;
-        kubelet = KubeletProcess.of(city, folder, logs, images, NODES);
+        nodes = new NodePool(city, run, controlPlane.pki(), tools, images, nodeCount);
         client = Clients.open(kubeconfig());
     }
 
@@ -62,18 +60,32 @@ public final class LabCity implements AutoCloseable {
         return volumes().file("ballast");
     }
 
-    /** From now on no lookup of a name in this city's Pods is answered, or all are again. */
+    /** Scales the cluster's DNS to zero, or back. */
     public void dnsDown(boolean down) {
-        var flag = folder.folder("kubelet").file(Names.OUTAGE).toString();
-        Command.run(down ? List.of("touch", flag) : List.of("rm", "-f", flag));
+        nodes.dnsDown(down);
     }
 
-    public GivenAddresses addresses() {
-        return new GivenAddresses(folder.file("kubelet"));
+    public PodAddresses addresses() {
+        return nodes.addresses();
+    }
+
+    /** Gives every Node the image of an archive, under this name. */
+    public void loadImage(Path archive, String name) {
+        nodes.load(archive, name);
+    }
+
+    /** The folder of a PersistentVolume on this machine. */
+    public Path volume(String name) {
+        return volumes().file(name);
+    }
+
+    /** The processes of a Pod's containers, the oldest first. */
+    public List<Long> pids(String namespace, String pod) {
+        return nodes.pods().of(namespace, pod);
     }
 
     private Folder volumes() {
-        return folder.folder("kubelet").folder("volumes");
+        return nodes.volumes();
     }
 
     /** Starts everything and waits until Pods can run. After a power cut it finds its data again. */
@@ -86,23 +98,35 @@ public final class LabCity implements AutoCloseable {
         controlPlane.awaitReady(client);
         progress.say(city + ": API server ready");
         controlPlane.startControllers();
-        processes.start(kubelet);
+        nodes.start(processes);
         awaitNodes(start);
-        progress.say(city + ": " + NODES + " Nodes ready");
+        progress.say(city + ": " + nodes.count() + " Nodes ready");
     }
 
     /** Nothing of the city runs on when this returns, and no peer was told by a closing connection. */
     void powerCut() {
         network.unplug(city);
         processes.powerOff();
+        nodes.stopWatching();
         network.clear(city);
     }
 
     private void awaitNodes(Instant start) {
-        Patience.until(city + ": Nodes ready; see " + KubeletProcess.NAME + "'s log", Duration.ofSeconds(90), () -> {
-            processes.requireRunning(KubeletProcess.NAME);
-            return readyNodes() >= NODES && renewedNodes(start) >= NODES;
+        Patience.until(city + ": Nodes ready; see " + NodePool.NAME + "'s log", Duration.ofSeconds(90), () -> {
+            processes.requireRunning(NodePool.NAME);
+            return readyNodes() >= nodes.count() && renewedNodes(start) >= nodes.count();
         });
+    }
+
+    /** "real" if each Node reports that it runs containers with containerd. */
+    public String nodeKind() {
+        return client.nodes().list().getItems().stream()
+                        .allMatch(node -> node.getStatus()
+                                .getNodeInfo()
+                                .getContainerRuntimeVersion()
+                                .startsWith("containerd://"))
+                ? "real"
+                : "other";
     }
 
     /** How many Nodes report that they can run Pods; zero when the API doesn't answer. */
@@ -191,19 +215,18 @@ public final class LabCity implements AutoCloseable {
 
     /** Signals every process of a Pod: of all its containers, with all their children; or those of one program only. */
     void signalPod(String namespace, String pod, Signal signal, Optional<String> program) {
-        PodProcesses.of(folder, namespace, pod)
-                .forEach(pid -> processes.run(PodProcesses.signalling(pid, signal, program)));
+        nodes.pods().signal(namespace, pod, signal, program);
     }
 
     /** What a line of shell prints inside a Pod's only container. */
     String runInPod(String namespace, String pod, String line) {
-        return processes.run(
-                PodProcesses.inside(PodProcesses.of(folder, namespace, pod).getFirst(), line));
+        return nodes.pods().run(namespace, pod, line);
     }
 
     @Override
     public void close() {
         client.close();
         processes.close();
+        nodes.close();
     }
 }

@@ -1,17 +1,18 @@
 package dev.siaga.lab;
 
+import dev.siaga.lab.estate.LabImages;
+import dev.siaga.lab.maker.Maker;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * The lab's command line. {@code up RUN IMAGES} starts a lab, in a sandbox, and stays; {@code do RUN VERB…} speaks to one that
+ * The lab's command line. {@code up RUN} starts a lab, in a sandbox, and stays; {@code do RUN VERB…} speaks to one that
  * runs, from any shell.
  */
 public final class LabMain {
-    private static final String USAGE =
-            "usage: LabMain up RUN-FOLDER IMAGES.json | do RUN-FOLDER VERB...\n" + Verbs.HELP;
+    private static final String USAGE = "usage: LabMain up RUN-FOLDER  | do RUN-FOLDER VERB...\n" + Verbs.HELP;
 
     private LabMain() {}
 
@@ -22,8 +23,8 @@ public final class LabMain {
 
     public static void main(String... arguments) throws InterruptedException {
         var words = Arrays.asList(arguments);
-        if (words.size() == 3 && words.getFirst().equals("up")) {
-            up(Path.of(words.get(1)), Path.of(words.get(2)));
+        if (words.size() == 2 && words.getFirst().equals("up")) {
+            up(Path.of(words.get(1)));
         } else if (words.size() > 2 && words.getFirst().equals("do")) {
             System.exit(speak(Path.of(words.get(1)), words.subList(2, words.size())));
         } else {
@@ -32,9 +33,9 @@ public final class LabMain {
         }
     }
 
-    private static void up(Path runFolder, Path images) throws InterruptedException {
+    private static void up(Path runFolder) throws InterruptedException {
         var progress = Progress.printing();
-        var lab = Lab.start(runFolder, images, progress);
+        var lab = Lab.start(runFolder, LabImages.withSiaga(Maker.MANIFESTS), progress);
         Runtime.getRuntime().addShutdownHook(new Thread(lab::close));
         lab.cities().forEach(city -> progress.say("export KUBECONFIG=" + city.kubeconfig() + "   # " + city.city()));
         progress.say("Ctrl-C ends it. From another shell: make lab VERB=status, make lab-shell");

@@ -12,14 +12,20 @@ import java.util.TreeMap;
  * @param operators replicas of Siaga in each city
  * @param settings of Siaga, as environment variables, beside those of every lab
  * @param quorumUsers whether the quorum asks who speaks, and lets each city write only what is its own
+ * @param release of Siaga, at the start
  */
 public record Layout(
-        List<City> cities, Map<City, String> disks, int operators, Map<String, String> settings, boolean quorumUsers) {
+        List<City> cities,
+        Map<City, String> disks,
+        int operators,
+        Map<String, String> settings,
+        boolean quorumUsers,
+        Release release) {
     /** The three cities of the design. */
-    public static final Layout THREE = new Layout(City.ALL, Map.of(), 2, Map.of(), true);
+    public static final Layout THREE = new Layout(City.ALL, Map.of(), 2, Map.of(), true, Release.THIS);
 
     /** Five of them, with one operator each: a machine of two processors starts no more in time. */
-    public static final Layout FIVE = new Layout(City.FIVE, Map.of(), 1, Map.of(), true);
+    public static final Layout FIVE = new Layout(City.FIVE, Map.of(), 1, Map.of(), true, Release.THIS);
 
     public Layout {
         cities = List.copyOf(cities);
@@ -27,30 +33,40 @@ public record Layout(
         settings = Map.copyOf(settings);
     }
 
+    /** In each city. The third is for the reporting database, which five cities have no processor time for. */
+    int nodes() {
+        return cities.size() > 3 ? 2 : 3;
+    }
+
     /** The same with disks that can be filled. */
     public Layout with(Map<City, String> sizes) {
-        return new Layout(cities, sizes, operators, settings, quorumUsers);
+        return new Layout(cities, sizes, operators, settings, quorumUsers, release);
     }
 
     /** The same with one more setting of Siaga. */
     public Layout with(String setting, String value) {
         var all = new TreeMap<>(settings);
         all.put(setting, value);
-        return new Layout(cities, disks, operators, all, quorumUsers);
+        return new Layout(cities, disks, operators, all, quorumUsers, release);
     }
 
     /** The same with as many replicas of Siaga in each city. */
     public Layout withOperators(int replicas) {
-        return new Layout(cities, disks, replicas, settings, quorumUsers);
+        return new Layout(cities, disks, replicas, settings, quorumUsers, release);
     }
 
     /** The same with a quorum that lets everybody do everything who has a certificate. */
     public Layout withoutQuorumUsers() {
-        return new Layout(cities, disks, operators, settings, false);
+        return new Layout(cities, disks, operators, settings, false, release);
     }
 
     /** The same but for what a lab that runs can be given: settings of Siaga, and more replicas. */
     public Layout anySiaga() {
-        return new Layout(cities, disks, 1, Map.of(), quorumUsers);
+        return new Layout(cities, disks, 1, Map.of(), quorumUsers, release);
+    }
+
+    /** The same with another release of Siaga. */
+    public Layout with(Release other) {
+        return new Layout(cities, disks, operators, settings, quorumUsers, other);
     }
 }

@@ -22,7 +22,7 @@ public final class Network {
      * A next hop whose hardware address nobody has. A packet sent there is lost in silence, as on a cut line; a blackhole
      * route would tell the router's own processes at once.
      */
-    public static final String NOWHERE_IP = "10.99.0.253";
+    private static final String NOWHERE_IP = "10.99.0.253";
 
     private static final String NOWHERE_MAC = "02:00:00:99:00:fd";
     private static final String OBSERVER_MAC = "02:00:00:99:00:fe";
@@ -55,7 +55,7 @@ public final class Network {
             throw new IllegalStateException(
                     "the lab runs only in a sandbox: start this program with tools/sandbox/run; found " + ways);
         }
-        // Shared, so that a Pod's network namespace made inside a city is seen here, too.
+        // Shared, so that a host's network namespace that is made later is seen inside its city.
         Command.run("mount", "--make-shared", NAMESPACES.toString());
     }
 
@@ -104,6 +104,10 @@ public final class Network {
         Command.line(ip + "link set cni0 up");
         Command.line(ip + "addr add " + city.gatewayIp() + "/16 dev cni0");
         inNamespace(router, "echo 1 > /proc/sys/net/ipv4/ip_forward");
+        // The Nodes are on one link with the router. It would tell them to bypass it.
+        inNamespace(
+                router,
+                "for each in all cni0; do cd /proc/sys/net/ipv4/conf/$each; echo 0 >send_redirects; echo 0 >rp_filter; done");
         // Fixed neighbours: a city without power is silence on the line, not "host unreachable" from a router that
         // asked in vain.
         neighbour(city, NOWHERE_IP, NOWHERE_MAC);
@@ -122,7 +126,7 @@ public final class Network {
         Command.line("ip -n " + router + " link set host master cni0 up");
         Command.line("ip -n " + host + " link set lo up");
         Command.line("ip -n " + host + " link set eth0 up");
-        Command.line("ip -n " + host + " addr add " + city.hostIp() + "/16 dev eth0");
+        Command.line("ip -n " + host + " addr add " + city.hostIp() + "/24 dev eth0");
         Command.line("ip -n " + host + " route add default via " + city.gatewayIp());
     }
 
@@ -160,14 +164,13 @@ public final class Network {
         Command.line("ip link set " + portOf(city) + " down");
     }
 
-    /** What a power cut leaves of the network: the router, without what its processes had added. */
+    /** A power cut leaves only the router. */
     void clear(City city) {
         removeHosts(city);
-        Command.line("ip -n " + city.routerNamespace() + " addr flush dev lo");
     }
 
     /**
-     * The host and every Pod. Their cables go first: a namespace outlives its name as long as a dead process's connection does, and
+     * The host and the Nodes. Their cables go first: a namespace outlives its name as long as a dead process's connection does, and
      * would keep the cable's name from the next one.
      */
     private void removeHosts(City city) {
@@ -175,12 +178,12 @@ public final class Network {
         Command.line(router + " -o link show master cni0")
                 .lines()
                 .map(line -> line.split("[:@] ?")[1].strip())
-                .forEach(cable -> Command.line(router + " link del " + cable));
+                .forEach(cable -> Command.attempt(List.of("ip", "-n", city.routerNamespace(), "link", "del", cable)));
         namespacesOf(city).forEach(namespace -> Command.line("ip netns del " + namespace));
     }
 
     void plugIn(City city) {
-        Command.line("ip -n " + city.routerNamespace() + " addr replace 127.0.0.1/8 dev lo");
+
         if (!Files.exists(NAMESPACES.resolve(city.hostNamespace()))) {
             addHost(city);
         }
@@ -196,7 +199,7 @@ public final class Network {
         }
     }
 
-    /** The host and the Pods of a city: all but its router. */
+    /** All of a city but its router. */
     private static List<String> namespacesOf(City city) {
         try (var entries = Files.list(NAMESPACES)) {
             return entries.map(entry -> entry.getFileName().toString())

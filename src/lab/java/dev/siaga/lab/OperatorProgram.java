@@ -14,11 +14,6 @@ public record OperatorProgram(Optional<Path> executable) {
                 .map(Tools.repository()::resolve));
     }
 
-    /** What {@code /proc/PID/comm} says of it: Linux keeps 15 characters. */
-    public String processName() {
-        return "%.15s".formatted(executable.map(Path::getFileName).orElse(Path.of("java")));
-    }
-
     /** The words that start it. Of the options of a JVM, a native executable gets only the size of the heap. */
     public List<String> command(List<String> ofJvm, List<String> ofBoth) {
         List<String> heap =

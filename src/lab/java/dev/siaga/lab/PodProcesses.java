@@ -1,82 +1,81 @@
 package dev.siaga.lab;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * Finds the processes of a Pod. The kubelet writes each container's first pid, as the city numbers it; the others are those
- * that share its process namespace.
- */
-final class PodProcesses {
-    private static final String SIGNAL_ALL = """
-            space=$(readlink /proc/$1/ns/pid) || exit 0
-            for process in /proc/[0-9]*; do
-              [ "$(readlink "$process/ns/pid")" = "$space" ] || continue
-              [ -z "$3" ] || [ "$(cat "$process/comm")" = "$3" ] || continue
-              kill -$2 "${process#/proc/}" 2>/dev/null || true
-            done""";
-
-    /** Takes over the environment of the container's first process, then becomes the command. */
-    private static final String IN_CONTAINER = """
-            tr '\\0' '\\n' </proc/1/environ >/tmp/environ
-            while IFS= read -r each; do export "$each"; done </tmp/environ
-            exec sh -c "$1\"""";
-
-    private PodProcesses() {}
-
-    /** The first pid of each running container. */
-    static List<String> of(Folder city, String namespace, String pod) {
-        var folder = city.file("kubelet").resolve("pods").resolve(namespace + "_" + pod);
-        if (!Files.isDirectory(folder)) {
-            throw new IllegalArgumentException("no Pod " + pod + " in namespace " + namespace + " runs in this city");
-        }
-        try (var containers = Files.list(folder)) {
-            return containers
-                    .map(container -> container.resolve("pid"))
-                    .filter(Files::exists)
-                    .map(PodProcesses::read)
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+/** Finds the processes of a city's Pods by their control groups. It doesn't ask the API server, which may be down. */
+record PodProcesses(List<Path> logFolders) {
+    PodProcesses {
+        logFolders = List.copyOf(logFolders);
     }
 
-    /** A command for the city's process namespace; it reaches only the processes of one program where one is named. */
-    static String[] signalling(String firstPid, Signal signal, Optional<String> program) {
-        return new String[] {"sh", "-c", SIGNAL_ALL, "sh", firstPid, signal.name(), program.orElse("")};
+    /** Of all its containers, the oldest first. */
+    List<Long> of(String namespace, String pod) {
+        String prefix = namespace + "_" + pod + "_";
+        List<String> groups = logFolders.stream()
+                .flatMap(folder -> Stream.ofNullable(folder.toFile().list()))
+                .flatMap(Stream::of)
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> "/pod" + name.substring(prefix.length()))
+                .toList();
+        return ProcessHandle.allProcesses()
+                .map(ProcessHandle::pid)
+                .filter(pid -> groups.stream().anyMatch(read(pid, "cgroup")::contains) && !isPause(pid))
+                .sorted()
+                .toList();
     }
 
-    /** A command for the city's process namespace that runs a line of shell inside a container, with its environment, as root. */
-    static String[] inside(String firstPid, String line) {
-        return new String[] {
-            "nsenter",
-            "--target",
-            firstPid,
-            "--mount",
-            "--uts",
-            "--ipc",
-            "--net",
-            "--pid",
-            "--root",
-            "--wd",
-            "--",
-            "sh",
-            "-c",
-            IN_CONTAINER,
-            "sh",
-            line
-        };
+    /** @param program if present, only its processes get the signal */
+    void signal(String namespace, String pod, Signal signal, Optional<String> program) {
+        var pids = of(namespace, pod).stream()
+                .filter(pid -> program.map(read(pid, "comm").strip()::equals).orElse(true))
+                .map(String::valueOf);
+        // It fails for a process that has ended meanwhile, and still reaches the others.
+        Command.attempt(Stream.concat(Stream.of("kill", "-" + signal), pids).toList());
     }
 
-    private static String read(Path file) {
+    /** Runs a line of shell in the Pod's first container, as root and with the container's environment. */
+    String run(String namespace, String pod, String line) {
+        long first = of(namespace, pod).stream()
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalStateException("no Pod %s runs in the namespace %s".formatted(pod, namespace)));
+        return Command.run(Stream.of(
+                        List.of(
+                                "nsenter",
+                                "--target=" + first,
+                                "--mount",
+                                "--uts",
+                                "--ipc",
+                                "--net",
+                                "--pid",
+                                "--root",
+                                "--wd",
+                                "--",
+                                "env",
+                                "-i"),
+                        Stream.of(read(first, "environ").split("\0", -1))
+                                .filter(variable -> variable.contains("="))
+                                .toList(),
+                        List.of("sh", "-c", line))
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    private static boolean isPause(long pid) {
+        return read(pid, "comm").strip().equals("catatonit");
+    }
+
+    private static String read(long pid, String file) {
         try {
-            return Files.readString(file).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return Files.readString(Path.of("/proc/" + pid, file), StandardCharsets.ISO_8859_1);
+        } catch (IOException _) {
+            return ""; // it has ended
         }
     }
 }

@@ -23,6 +23,7 @@ public final class SingleCity implements AutoCloseable {
     private final Path logs;
     private final KubernetesClient client;
     private Quorum quorum;
+    private Optional<NodePool> nodes = Optional.empty();
 
     private SingleCity(City city, List<City> roads, Path runFolder) {
         var run = Folder.at(runFolder);
@@ -105,15 +106,10 @@ public final class SingleCity implements AutoCloseable {
     /** With Nodes that run Pods, whose logs are in {@link #logs()}. */
     public static SingleCity startWithNodes(Path runFolder, Path images, int nodes) {
         var single = startWithControllers(runFolder);
-        var run = Folder.at(runFolder);
-        single.processes.start(
-                KubeletProcess.of(City.JAKARTA, run.folder(City.JAKARTA.name()), run.folder("logs"), images, nodes));
+        single.nodes = Optional.of(new NodePool(
+                City.JAKARTA, Folder.at(runFolder), single.controlPlane.pki(), Tools.installed(), images, nodes));
+        single.nodes.orElseThrow().start(single.processes);
         return single;
-    }
-
-    /** All containers end with the kubelet. */
-    public void killKubelet() {
-        processes.signal(KubeletProcess.NAME, Signal.KILL);
     }
 
     /** The API server accepts connections and answers nothing. */
@@ -144,14 +140,9 @@ public final class SingleCity implements AutoCloseable {
         return new ClusterBackup(controlPlane, client, folder);
     }
 
-    public void startKubelet() {
-        processes.start(KubeletProcess.NAME);
-    }
-
     /** Freezes the processes of one program in a Pod while the others run on. */
     public void stopProgram(String namespace, String pod, String program) {
-        PodProcesses.of(folder, namespace, pod)
-                .forEach(pid -> processes.run(PodProcesses.signalling(pid, Signal.STOP, Optional.of(program))));
+        nodes.orElseThrow().pods().signal(namespace, pod, Signal.STOP, Optional.of(program));
     }
 
     /** One file per process and container. */
@@ -212,6 +203,7 @@ public final class SingleCity implements AutoCloseable {
         client.close();
         others.forEach(CityProcesses::close);
         processes.close();
+        nodes.ifPresent(NodePool::close);
         network.remove();
     }
 }

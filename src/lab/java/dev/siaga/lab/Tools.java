@@ -2,18 +2,27 @@ package dev.siaga.lab;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Where the programs are that the lab runs. {@code tools/install} puts them there and says where. */
-public record Tools(Path controlPlane, Path patroni, Path apiFolder) {
+public record Tools(Path controlPlane, Path node, Path postgres, Path patroni, Path apiFolder) {
 
     /** Asks {@code tools/install}, which installs only what is missing. */
     public static Tools installed() {
         var folders = folders();
-        return new Tools(folders.get("SIAGA_CONTROLPLANE"), folders.get("SIAGA_PATRONI"), folders.get("SIAGA_API"));
+        return new Tools(
+                folders.get("SIAGA_CONTROLPLANE"),
+                folders.get("SIAGA_NODE"),
+                folders.get("SIAGA_POSTGRES").resolve("bin"),
+                folders.get("SIAGA_PATRONI"),
+                folders.get("SIAGA_API"));
+    }
+
+    /** The programs of one version of PostgreSQL, such as {@code 17}. */
+    public static Path postgres(String version) {
+        return folders("postgresql-" + version).get("SIAGA_POSTGRES").resolve("bin");
     }
 
     /** Another Patroni than the one of the lab, such as {@code 4.0.11}. */
@@ -56,14 +65,24 @@ public record Tools(Path controlPlane, Path patroni, Path apiFolder) {
         return folders("zalando").get("SIAGA_ZALANDO");
     }
 
+    /** Percona's operator, and its manifests in {@code deploy}; {@code tools/install} builds it when asked for it. */
+    public static Path perconaOperator() {
+        return folders("percona-operator").get("SIAGA_PERCONA_OPERATOR");
+    }
+
     private static Map<String, Path> folders(String... more) {
-        var command =
-                new ArrayList<>(List.of(repository().resolve("tools/install").toString()));
-        command.addAll(List.of(more));
-        return Command.run(command)
+        return variables(List.of(more)).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, variable -> Path.of(variable.getValue())));
+    }
+
+    /** What {@code tools/install} prints when it has these arguments. */
+    public static Map<String, String> variables(List<String> more) {
+        return Command.run(CityProcesses.join(
+                        List.of(repository().resolve("tools/install").toString()), more))
                 .lines()
                 .filter(line -> line.startsWith("SIAGA_"))
-                .collect(Collectors.toMap(line -> line.split("=")[0], line -> Path.of(line.split("=")[1])));
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
     /** The root of the source tree, from any folder below it. */

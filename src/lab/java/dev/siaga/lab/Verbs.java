@@ -9,7 +9,7 @@ final class Verbs {
     static final String HELP = """
             status                                 what runs, what is cut
             kill|stop|cont|start CITY PROCESS      SIGKILL, SIGSTOP, SIGCONT, or start again; PROCESS: etcd, kube-apiserver,
-                                                   kube-controller-manager, kube-scheduler, quorum, kubelet
+                                                   kube-controller-manager, kube-scheduler, quorum, nodes
             pod-kill|pod-stop|pod-cont CITY NAMESPACE POD
             program-stop CITY NAMESPACE POD PROGRAM   one program of a Pod, such as patroni; pod-cont wakes it
             power-cut CITY, restore CITY           every process of the city, at once

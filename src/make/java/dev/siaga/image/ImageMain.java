@@ -1,12 +1,20 @@
 package dev.siaga.image;
 
+import dev.siaga.lab.OperatorJar;
+import dev.siaga.lab.OperatorProgram;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
+import dev.siaga.lab.Tools;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * {@code make image}: the operator's image, as an OCI archive, with the AOT cache that is recorded in it first. A cache is kept by the digest of the files that it was recorded
@@ -42,6 +50,39 @@ public final class ImageMain {
             }
             return true;
         });
+    }
+
+    /**
+     * The image that the lab runs, as an archive. It has the executable that {@code SIAGA_NATIVE} names, or else the jars.
+     * It is the one of {@code make image}, with its AOT cache, if that is up to date.
+     */
+    public static synchronized Path ofThisBuild() {
+        Path folder = Tools.repository().resolve("target/image");
+        Optional<Path> executable = OperatorProgram.chosen().executable();
+        File built = executable.orElse(OperatorJar.FILE).toFile();
+        List<Path> archives = (executable.isPresent() ? Stream.of("lab-native.tar") : Stream.of("siaga.tar", "lab.tar"))
+                .map(folder::resolve)
+                .toList();
+        return archives.stream()
+                .filter(archive -> archive.toFile().lastModified() > built.lastModified())
+                .findFirst()
+                .orElseGet(() -> of(executable.orElse(OperatorJar.FILE.getParent()), archives.getLast()));
+    }
+
+    /** The image of any build's jars or executable, without an AOT cache. */
+    public static Path of(Path application, Path archive) {
+        Path folder = Tools.repository().resolve("target/image");
+        String base = folder.resolve(Files.isRegularFile(application) ? "native-base" : "base")
+                .toString();
+        try {
+            // Several labs may start at once.
+            Path part = archive.resolveSibling(UUID.randomUUID() + ".tar");
+            new ImagePlan(base, application, Map.of(), Instant.EPOCH)
+                    .write(part, Files.createDirectories(folder.resolve("layers")), Optional.empty());
+            return Files.move(part, archive, StandardCopyOption.ATOMIC_MOVE);
+        } catch (Exception e) {
+            throw new IllegalStateException("the image of " + application + " can't be made: " + e.getMessage(), e);
+        }
     }
 
     private static void make(Path folder, String name, ImagePlan plan, boolean cached) throws Exception {

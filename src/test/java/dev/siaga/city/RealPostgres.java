@@ -3,6 +3,7 @@ package dev.siaga.city;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.lab.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A real PostgreSQL server of its own, at an address of this machine that isn't its loopback. */
 final class RealPostgres implements AutoCloseable {
@@ -113,11 +113,7 @@ final class RealPostgres implements AutoCloseable {
     }
 
     private static Path programs() {
-        try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
-            return versions.sorted().reduce((_, newest) -> newest).orElseThrow().resolve("bin");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Tools.installed().postgres();
     }
 
     /** At once, as a power cut does. */

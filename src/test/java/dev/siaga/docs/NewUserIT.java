@@ -3,11 +3,8 @@ package dev.siaga.docs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.docs.Page.Block;
 import dev.siaga.docs.Reader.InPlace;
-import dev.siaga.image.UnpackedImage;
 import dev.siaga.lab.CertificateIssuer;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Kubectl;
@@ -15,12 +12,12 @@ import dev.siaga.lab.Lab;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.Tools;
 import dev.siaga.lab.estate.LabImages;
+import dev.siaga.lab.maker.Maker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,7 +39,7 @@ class NewUserIT {
     private static final Page INSTALL = Page.read(Path.of("docs/install.md"));
 
     private static final Pattern PUSHED = Pattern.compile("skopeo copy oci-archive:(\\S+) docker://(\\S+)");
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final String DATABASE = "host=10.10.254.10 user=postgres password=replace-me";
 
     /** Done before the first command. */
@@ -55,7 +52,7 @@ class NewUserIT {
     /** Done in the place of a command that begins so. Maven is left out too: all is built, and the sandbox has no network. */
     private final List<InPlace> instead = List.of(
             new InPlace("git clone", "this working copy is what is tested", _ -> {}),
-            new InPlace("skopeo copy", "the lab has no registry", this::unpack));
+            new InPlace("skopeo copy", "the lab has no registry", this::load));
 
     private final Path run = Tools.repository().resolve("target/lab/new-user");
     private Lab lab;
@@ -64,7 +61,8 @@ class NewUserIT {
 
     @Test
     void who_follows_readme_and_install_comes_to_a_guarded_estate_and_back() throws Exception {
-        Path images = onlyWithTheReadersSiaga(LabImages.write(run));
+        Path images = LabImages.withoutSiaga(Maker.MANIFESTS);
+        Files.createDirectories(run);
         Files.write(
                 run.resolve("records"), City.ALL.stream().map(NewUserIT::record).toList());
         try (Lab started = Lab.start(run, images, Progress.printing());
@@ -131,40 +129,11 @@ class NewUserIT {
         return Desk.folder(run).resolve("config").resolve(part).resolve(city + "/kustomization.yaml");
     }
 
-    private static Path onlyWithTheReadersSiaga(Path images) throws IOException {
-        ObjectNode known = (ObjectNode) JSON.readTree(images.toFile());
-        known.remove("ghcr.io/siaga-dev/siaga");
-        JSON.writeValue(images.toFile(), known);
-        return images;
-    }
-
-    private void unpack(String command) {
+    private void load(String command) {
         Matcher pushed = PUSHED.matcher(command.strip());
         assertTrue(pushed.matches(), command);
-        try {
-            Path folder = run.resolve("image");
-            UnpackedImage.run("rm", "-rf", folder.toString());
-            UnpackedImage image = UnpackedImage.of(Desk.folder(run).resolve(pushed.group(1)), folder);
-            Path images = run.resolve("images.json");
-            ObjectNode known = (ObjectNode) JSON.readTree(images.toFile());
-            known.putPOJO(
-                    pushed.group(2),
-                    Map.of(
-                            "entrypoint", image.entrypoint(),
-                            "user", image.user().split(":")[0],
-                            "folders", Map.of("/opt", image.root().resolve("opt")),
-                            // The lab's containers have no limit of memory, by which Java would choose its own, and six
-                            // operators share two processors.
-                            "env",
-                                    Map.of(
-                                            "PATH",
-                                            "/opt/java/bin:" + LabImages.SYSTEM,
-                                            "JAVA_TOOL_OPTIONS",
-                                            "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1")));
-            JSON.writeValue(images.toFile(), known);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        lab.cities().parallelStream()
+                .forEach(city -> city.loadImage(Desk.folder(run).resolve(pushed.group(1)), pushed.group(2)));
     }
 
     private void makeDatabases() {

@@ -23,7 +23,7 @@ record QuorumRecovery(Reader reader, String database) {
 
     void play() throws Exception {
         // What fails inside one of the page's functions is seen too.
-        reader.typed("set -E; . src/test/resources/lab/kubectl-exec.bash");
+        reader.typed("set -E");
         reader.typed(block("By hand"));
         reader.typed("""
                 etcdctl put /mark saved

@@ -12,6 +12,7 @@ import dev.siaga.lab.Progress;
 import dev.siaga.lab.Tools;
 import dev.siaga.lab.estate.LabImages;
 import dev.siaga.lab.estate.OperatorInstall;
+import dev.siaga.lab.maker.Maker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +53,7 @@ class TutorialIT {
 
     @Test
     void every_command_of_the_tutorial_does_what_it_says() throws Exception {
-        try (Lab lab = Lab.start(run, LabImages.write(run), Progress.printing());
+        try (Lab lab = Lab.start(run, LabImages.withSiaga(Maker.MANIFESTS), Progress.printing());
                 Shell shell = Desk.open(run)) {
             Manner manner = Manner.ONCE;
             for (Page.Element element : TUTORIAL.elements()) {

@@ -3,6 +3,7 @@ package dev.siaga.install;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.Command;
+import dev.siaga.lab.Tools;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ class GuardRewindIT {
     /** The member was cloned from the source, and has written a row of its own since the source's promotion. */
     private static final String GIVEN = """
             set -eu
-            bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
+            bin=$0
             home=$(mktemp -d)
             trap 'kill -9 $(head -qn 1 "$home"/*/postmaster.pid 2>/dev/null) 2>/dev/null || true; rm -rf "$home"' EXIT
             install -m 0755 config/guards/*.sh config/guards/*.py "$home"
@@ -124,6 +125,9 @@ class GuardRewindIT {
     }
 
     private static List<String> run(String then) {
-        return Command.run(List.of("sh", "-c", GIVEN + then)).lines().toList();
+        return Command.run(List.of(
+                        "sh", "-c", GIVEN + then, Tools.installed().postgres().toString()))
+                .lines()
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package dev.siaga.install;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.Command;
+import dev.siaga.lab.Tools;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ class LogEndIT {
     private static final String GIVEN = """
             set -eu
             hook=$PWD/config/samples/complete/base/database/log-end.py
-            bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
+            bin=$0
             home=$(mktemp -d)
             trap 'kill -9 $(head -n 1 "$home/data/postmaster.pid" 2>/dev/null) 2>/dev/null || true; rm -rf "$home"' EXIT
             chown postgres "$home"
@@ -51,6 +52,9 @@ class LogEndIT {
     }
 
     private static List<String> run(String then) {
-        return Command.run(List.of("sh", "-c", GIVEN + then)).lines().toList();
+        return Command.run(List.of(
+                        "sh", "-c", GIVEN + then, Tools.installed().postgres().toString()))
+                .lines()
+                .toList();
     }
 }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.lab.estate.LabImages;
+import dev.siaga.lab.maker.Maker;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,11 +29,9 @@ class LabIT {
     private static Lab lab;
 
     @BeforeAll
-    static void threeCitiesWithAWebServerEach() throws IOException {
-        Files.createDirectories(RUN);
-        var images = Files.writeString(RUN.resolve("images.json"), """
-                {"lab/web": {"entrypoint": ["/usr/bin/python3", "-m", "http.server", "8080"], "user": "nobody"}}""");
-        lab = Lab.start(RUN, images, Progress.printing());
+    static void threeCitiesWithAWebServerEach() {
+
+        lab = Lab.start(RUN, LabImages.withoutSiaga(Maker.MANIFESTS), Progress.printing());
         City.ALL.forEach(city -> lab.applyManifests(city.name(), WEB));
         City.ALL.forEach(city -> awaitWeb(city.name()));
     }

@@ -3,13 +3,10 @@ package dev.siaga.lab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class OperatorProgramTest {
     private static final List<String> OF_JVM = List.of("-Xmx128m", "-XX:+UseSerialGC");
@@ -20,18 +17,6 @@ class OperatorProgramTest {
         var program = new OperatorProgram(Optional.of(Path.of("/siaga-runner")));
 
         assertEquals(List.of("/siaga-runner", "-Xmx128m", "-Dsiaga.city=jakarta"), program.command(OF_JVM, OF_BOTH));
-    }
-
-    @Test
-    void its_process_is_found_by_name(@TempDir Path folder) throws IOException {
-        Path executable = Files.copy(Path.of("/bin/cat"), folder.resolve("siaga-0.1.0-SNAPSHOT-runner"));
-
-        assertEquals(
-                Command.run(executable.toString(), "/proc/self/comm"),
-                new OperatorProgram(Optional.of(executable)).processName());
-        assertEquals(
-                Files.readString(Path.of("/proc/self/comm")).strip(),
-                new OperatorProgram(Optional.empty()).processName());
     }
 
     @Test

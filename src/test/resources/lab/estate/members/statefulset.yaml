@@ -21,7 +21,7 @@ spec:
                 matchLabels: {application: patroni, cluster-name: orders-db}
       containers:
         - name: patroni
-          image: ghcr.io/siaga-dev/lab-patroni
+          image: ghcr.io/siaga-dev/lab-patroni:lab
           ports:
             - {name: postgresql, containerPort: 5432}
             - {name: patroni, containerPort: 8008}

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Stands in for the Spilo image: turns the variables that Zalando's operator gives its Pods into Patroni's configuration, and becomes Patroni.
+"""Stands in for the Spilo image: turns the variables that Zalando's operator gives its Pods into Patroni's configuration, and runs Patroni.
 
 What is configured is what Spilo 4 configures, as far as a failover meets it: where Patroni keeps its state, labels, timing, accounts, who may sign in.
 What makes PostgreSQL small and quick on the lab's machine comes last.
@@ -8,7 +8,9 @@ import json
 import os
 import pwd
 import shutil
+import signal
 import subprocess
+import time
 
 import yaml
 
@@ -151,6 +153,25 @@ def prepare():
     os.makedirs(os.environ["PGROOT"], exist_ok=True)
 
 
+def supervise(command):
+    """As runit does in Spilo: the container outlives Patroni, so PostgreSQL goes on writing after Patroni has crashed."""
+
+    def stop(*_):
+        patroni.terminate()
+        try:
+            os.waitpid(patroni.pid, 0)
+        except ChildProcessError:
+            pass
+        os._exit(0)
+
+    signal.signal(signal.SIGTERM, stop)
+    while True:
+        patroni = subprocess.Popen(command)
+        while os.wait()[0] != patroni.pid:
+            pass  # the first process of a container also reaps orphans
+        time.sleep(30)
+
+
 def main():
     os.umask(0o077)
     os.makedirs(HOME, mode=0o755, exist_ok=True)
@@ -162,9 +183,8 @@ def main():
     for name in [HOME, os.environ["PGROOT"]] + [os.path.join(HOME, name) for name in os.listdir(HOME) if name != "pgdata"]:
         os.chown(name, user.pw_uid, user.pw_gid)
     os.environ["HOME"] = HOME
-    # A change of user clears the signal by which a container dies with its kubelet.
-    become = ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--pdeathsig", "KILL", "--no-new-privs"]
-    os.execvp(become[0], become + [os.environ["SIAGA_PATRONI"] + "/bin/patroni", HOME + "/postgres.yml"])
+    become = ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"]
+    supervise(become + ["patroni", HOME + "/postgres.yml"])
 
 
 if __name__ == "__main__":

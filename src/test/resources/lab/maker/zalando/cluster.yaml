@@ -29,7 +29,7 @@ spec:
   users: {app: []}
   databases: {orders: app}
   postgresql:
-    version: "15"
+    version: "{{postgres}}"
     parameters: {max_connections: "50"}
   patroni:
     ttl: 20 # the operator enforces these three: the FailoverPolicy says the same

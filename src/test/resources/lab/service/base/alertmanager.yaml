@@ -15,7 +15,7 @@ spec:
       terminationGracePeriodSeconds: 5
       containers:
         - name: alertmanager
-          image: quay.io/prometheus/alertmanager
+          image: quay.io/prometheus/alertmanager:lab
           args:
             - --config.file=/etc/alertmanager/alertmanager.yml
             - --storage.path=/alertmanager

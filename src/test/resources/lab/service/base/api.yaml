@@ -16,7 +16,7 @@ spec:
       terminationGracePeriodSeconds: 2
       containers:
         - name: api
-          image: ghcr.io/siaga-dev/lab-api
+          image: ghcr.io/siaga-dev/lab-api:lab
           ports:
             - {name: http, containerPort: 8080}
           envFrom:
@@ -60,7 +60,7 @@ spec:
       terminationGracePeriodSeconds: 2
       containers:
         - name: api
-          image: ghcr.io/siaga-dev/lab-api
+          image: ghcr.io/siaga-dev/lab-api:lab
           ports:
             - {name: http, containerPort: 8080}
           envFrom:

@@ -15,7 +15,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: inbox
-          image: ghcr.io/siaga-dev/lab-inbox
+          image: ghcr.io/siaga-dev/lab-inbox:lab
           ports:
             - {name: http, containerPort: 8080}
             - {name: smtp, containerPort: 2525}

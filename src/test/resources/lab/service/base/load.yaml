@@ -15,7 +15,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: load
-          image: ghcr.io/siaga-dev/lab-load
+          image: ghcr.io/siaga-dev/lab-load:lab
           env:
             - {name: TARGET, value: "http://api-main/orders"}
             - {name: RATE, value: "20"}

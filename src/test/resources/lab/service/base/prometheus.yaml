@@ -15,7 +15,7 @@ spec:
       terminationGracePeriodSeconds: 5
       containers:
         - name: prometheus
-          image: quay.io/prometheus/prometheus
+          image: quay.io/prometheus/prometheus:lab
           args:
             - --config.file=/etc/prometheus/prometheus.yml
             - --storage.tsdb.path=/prometheus

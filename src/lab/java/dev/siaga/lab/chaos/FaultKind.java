@@ -49,7 +49,7 @@ enum FaultKind {
     API_SLOW(3, Where.ANYWHERE, 10, 25),
     /** etcd, API server, controller-manager and scheduler of the city's Kubernetes die and start again. */
     CONTROL_PLANE_RESTART(3, Where.ANYWHERE, 1, 15),
-    /** The kubelet dies and every Pod of the city with it. */
+    /** The Nodes die, and every Pod of the city with them. */
     PODS_GONE(3, Where.ANYWHERE, 2, 30),
     /** The city's member of the quorum dies. */
     QUORUM_KILL(4, Where.ANYWHERE, 2, 38),

@@ -15,7 +15,7 @@ final class Injector {
     private static final List<String> CONTROL_PLANE =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
     private static final String API_SERVER = "kube-apiserver";
-    private static final String KUBELET = "kubelet";
+    private static final String NODES = "nodes";
     private static final String QUORUM = "quorum";
     private static final String OPERATORS = "siaga-system";
     private static final String BINDING = "siaga-primacy.orders.orders";
@@ -195,8 +195,8 @@ final class Injector {
                 yield () -> startControlPlane(name);
             }
             case PODS_GONE -> {
-                lab.killProcess(name, KUBELET);
-                yield () -> lab.startProcess(name, KUBELET);
+                lab.killProcess(name, NODES);
+                yield () -> lab.startProcess(name, NODES);
             }
             case QUORUM_KILL -> {
                 lab.killProcess(name, QUORUM);

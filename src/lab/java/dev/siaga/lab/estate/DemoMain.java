@@ -110,6 +110,12 @@ public final class DemoMain {
         if (maker != Maker.MANIFESTS) {
             verdict.tell("who made the databases", "maker", maker.name());
         }
+        verdict.tell("Nodes", "nodes", running.lab().city(primary.name()).nodeKind())
+                .tell(
+                        "PostgreSQL",
+                        "postgres",
+                        Superuser.ask(running.estate().awaitPrimary(), "SHOW server_version")
+                                .replaceFirst(" .*", ""));
         verdict.expect(
                         "power cut to first accepted write, s",
                         "first_write_s",

@@ -4,9 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
+import dev.siaga.lab.Tools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  * counts what no beacon told.
  */
 final class Divergence {
-    private static final Path POSTGRES = Path.of("/usr/lib/postgresql/15/bin");
+
     private static final Pattern REDO = Pattern.compile("REDO location: +([0-9A-F]+/[0-9A-F]+)");
     private static final Pattern TIMELINE = Pattern.compile("checkpoint's TimeLineID: +([0-9]+)");
     private static final Pattern END = Pattern.compile("at ([0-9A-F]+/[0-9A-F]+)(?!.* at [0-9A-F]+/)");
@@ -32,32 +33,38 @@ final class Divergence {
                 .inNamespace(Estate.NAMESPACE)
                 .withName(data.claim())
                 .get();
-        return folder(client.persistentVolumes()
-                        .withName(claim.getSpec().getVolumeName())
-                        .get())
+        return running.lab()
+                .city(member.city().name())
+                .volume(claim.getSpec().getVolumeName())
                 .resolve(data.folder());
-    }
-
-    private static Path folder(PersistentVolume volume) {
-        var spec = volume.getSpec();
-        return Path.of(
-                spec.getLocal() != null
-                        ? spec.getLocal().getPath()
-                        : spec.getHostPath().getPath());
     }
 
     /** Bytes from the fork, where the new primary's timeline begins, to the end of the log on a dead primary's disk. */
     static long bytes(Path deadData, DatabaseMember newPrimary) throws IOException, InterruptedException {
-        var control = run(POSTGRES.resolve("pg_controldata").toString(), deadData.toString());
+        var programs = programsOf(deadData);
+        var control = run(programs.resolve("pg_controldata").toString(), deadData.toString());
         var timeline = Long.parseLong(first(TIMELINE, control));
         var dump = run(
-                POSTGRES.resolve("pg_waldump").toString(),
-                "--path=" + deadData.resolve("pg_wal"),
+                programs.resolve("pg_waldump").toString(),
+                "--path=" + wal(deadData),
                 "--timeline=" + timeline,
                 "--start=" + first(REDO, control),
                 "--stats");
         var end = position(first(END, dump.lines().reduce("", (before, line) -> line)));
         return Math.max(0, end - fork(timeline, newPrimary));
+    }
+
+    /** With Percona's operator it is a link to a folder beside the data, by its path in the container. */
+    private static Path wal(Path data) throws IOException {
+        Path wal = data.resolve("pg_wal");
+        return Files.isSymbolicLink(wal)
+                ? data.resolveSibling(Files.readSymbolicLink(wal).getFileName())
+                : wal;
+    }
+
+    /** Zalando's databases may have another version than the lab's own. */
+    private static Path programsOf(Path data) throws IOException {
+        return Tools.postgres(Files.readString(data.resolve("PG_VERSION")).strip());
     }
 
     /** Patroni tells the fork of a new timeline a loop after the promotion. */

@@ -71,10 +71,9 @@ final class MemberWatch implements AutoCloseable {
 
     /** Apart from the looks, which wait for an API server that starts. */
     private void tell(City city) {
-        var given = lab.city(city.name()).addresses();
+        var given = lab.city(city.name()).addresses().in(namespace);
         var now = members(city).stream()
-                .map(member -> new DatabaseMember(
-                        city, member.pod(), given.of(namespace, member.pod()).orElse(member.ip())))
+                .map(member -> new DatabaseMember(city, member.pod(), given.getOrDefault(member.pod(), member.ip())))
                 .map(member -> new Members.Member(known(member), member.address()))
                 .toList();
         if (!now.isEmpty() && !now.equals(told.put(city, now))) {

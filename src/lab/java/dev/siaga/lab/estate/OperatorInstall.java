@@ -5,6 +5,7 @@ import dev.siaga.lab.Lab;
 import dev.siaga.lab.Layout;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
+import dev.siaga.lab.Release;
 import dev.siaga.lab.Template;
 import dev.siaga.lab.maker.Maker;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -99,13 +100,22 @@ public final class OperatorInstall {
                 .map(each -> "https://" + each.quorumName() + ":2479")
                 .collect(Collectors.joining(","));
         return Map.of(
-                "city", city.name(),
-                "quorum", quorum,
-                "replicas", Integer.toString(layout.operators()),
+                "city",
+                city.name(),
+                "quorum",
+                quorum,
+                "base",
+                OPERATOR.folder()
+                        .relativize(layout.release().root().resolve("config/base"))
+                        .toString(),
+                "tag",
+                layout.release().tag(),
+                "replicas",
+                Integer.toString(layout.operators()),
                 "settings",
-                        layout.settings().entrySet().stream()
-                                .map(setting -> "\n      - " + setting)
-                                .collect(Collectors.joining()));
+                layout.settings().entrySet().stream()
+                        .map(setting -> "\n      - " + setting)
+                        .collect(Collectors.joining()));
     }
 
     private static Path estate(Lab lab, Maker maker, Path file, Template... parts) {
@@ -118,7 +128,7 @@ public final class OperatorInstall {
                         .map(city -> CITY.filled(wordsOf(lab, maker, city, parts)))
                         .collect(Collectors.joining());
         try {
-            return Files.writeString(file, text);
+            return Files.writeString(file, lab.layout().release().known(text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -221,6 +231,12 @@ public final class OperatorInstall {
     static void fit(Lab lab, Layout layout) {
         lab.everyCity().parallelStream().forEach(city -> applyOperator(lab, layout, city));
         lab.everyCity().parallelStream().forEach(city -> awaitReplicas(lab, city));
+    }
+
+    /** Applies the overlay of a release in one city, and waits until it has rolled out. */
+    static void rollOut(Lab lab, Release release, City city) {
+        applyOperator(lab, lab.layout().with(release), city);
+        awaitReplicas(lab, city);
     }
 
     private static void awaitReplicas(Lab lab, City city) {

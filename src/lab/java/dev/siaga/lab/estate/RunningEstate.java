@@ -56,7 +56,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     private static RunningEstate start(
             Path runFolder, Layout layout, Maker maker, Consumer<Lab> more, Progress progress) throws IOException {
         var run = runFolder.toAbsolutePath();
-        var lab = Lab.start(run, LabImages.write(run, maker), layout, progress);
+        var lab = Lab.start(run, LabImages.withSiaga(maker, layout.release()), layout, progress);
         try {
             var estate = Estate.deploy(lab, maker, progress);
             more.accept(lab);

@@ -31,10 +31,13 @@ public interface Maker {
     /** As Siaga calls it, too. */
     String name();
 
-    /** What the image names in its manifests stand for, beside those that every lab knows. */
-    default Map<String, Map<String, Object>> images() {
-        return Map.of();
+    /** The set of tools/nodes/catalog.py that its labs need. */
+    default String images() {
+        return name();
     }
+
+    /** The arguments for tools/install. */
+    List<String> tools();
 
     /**
      * Files and kustomization folders for one city, to be applied in this order. The first of all cities begins as primary, the others follow it.

@@ -17,6 +17,16 @@ final class OwnManifests implements Maker {
     }
 
     @Override
+    public String images() {
+        return "monitoring";
+    }
+
+    @Override
+    public List<String> tools() {
+        return List.of();
+    }
+
+    @Override
     public List<Path> manifests(City city, List<City> all, Path folder) {
         var lockedByConfigMap = city.equals(City.SURABAYA);
         var others = city.nearest(all).stream().map(City::name).collect(Collectors.joining(" "));

@@ -3,30 +3,26 @@ package dev.siaga.lab.maker;
 import dev.siaga.lab.CertificateAuthority;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Credentials;
+import dev.siaga.lab.Patience;
 import dev.siaga.lab.Template;
 import dev.siaga.lab.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/**
- * Percona's operator for PostgreSQL, and with it Crunchy's, from which it was forked: a program of the lab does to Patroni what their operator
- * does. One authority signs the certificates of all cities, and these have the members' DNS names only.
- */
+/** Percona's operator for PostgreSQL: the real one runs in each city. One root signs the certificates of all cities. */
 final class Percona implements Maker {
     private static final String MANIFESTS = "src/test/resources/lab/maker/percona/";
     private static final Template CLUSTER = Template.read(MANIFESTS + "cluster.yaml");
-    private static final Template MEMBER = Template.read(MANIFESTS + "member.yaml");
-    private static final String IMAGES = "src/test/resources/lab/images/percona/";
-    private static final int MEMBERS = 2;
+    private static final Template OPERATOR = Template.read(MANIFESTS + "operator.yaml");
+    private static final Duration TO_CREATE = Duration.ofSeconds(90);
 
-    private final CertificateAuthority authority = new CertificateAuthority("orders-db");
-    private final Credentials replication = authority.client("CN=_crunchyrepl");
+    private final Credentials root = new CertificateAuthority("orders-db").credentials();
 
     @Override
     public String name() {
@@ -34,23 +30,8 @@ final class Percona implements Maker {
     }
 
     @Override
-    public Map<String, Map<String, Object>> images() {
-        return Map.of(
-                "docker.io/percona/percona-postgresql-operator", program("reconciler.py"),
-                "docker.io/percona/percona-distribution-postgresql", program("launch.py"));
-    }
-
-    private static Map<String, Object> program(String name) {
-        var patroni = Tools.installed().patroni();
-        return Map.of(
-                "entrypoint",
-                List.of(
-                        patroni.resolve("bin/python3").toString(),
-                        Tools.repository().resolve(IMAGES + name).toString()),
-                "user",
-                "root",
-                "env",
-                Map.of("SIAGA_PATRONI", patroni.toString()));
+    public List<String> tools() {
+        return List.of("percona-operator");
     }
 
     @Override
@@ -63,38 +44,33 @@ final class Percona implements Maker {
                 "number",
                 Integer.toString(city.number()),
                 "authority",
-                quoted(authority.certificatePem()),
+                quoted(root.certificate()),
+                "key",
+                quoted(root.key()),
+                "postgres",
+                version(),
                 "standby",
                 city.equals(first) ? "" : standby));
-        var members = IntStream.rangeClosed(1, MEMBERS)
-                .mapToObj(number -> member(city, "orders-db-%s-abc%d".formatted(city, number)))
-                .collect(Collectors.joining());
         try {
+            var operator = OPERATOR.overlay(folder.resolve("operator"), Map.of());
+            // Kustomize reads no file outside its folder.
+            for (String file : List.of("crd.yaml", "rbac.yaml", "operator.yaml")) {
+                Files.copy(
+                        Tools.perconaOperator().resolve("deploy").resolve(file),
+                        operator.resolve(file),
+                        StandardCopyOption.REPLACE_EXISTING);
+            }
             return List.of(
-                    Tools.repository().resolve(MANIFESTS + "definition.yaml"),
-                    Files.writeString(Files.createDirectories(folder).resolve("cluster.yaml"), cluster + members));
+                    Tools.repository().resolve("src/test/resources/lab/estate/base/namespace.yaml"),
+                    operator,
+                    Files.writeString(folder.resolve("cluster.yaml"), cluster));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private String member(City city, String instance) {
-        var own = authority.server(instance, List.of(instance + "-0.orders-db-pods.orders.svc"));
-        return MEMBER.filled(Map.of(
-                "city",
-                city.name(),
-                "instance",
-                instance,
-                "authority",
-                quoted(authority.certificatePem()),
-                "certificate",
-                quoted(own.certificate()),
-                "key",
-                quoted(own.key()),
-                "replication",
-                quoted(replication.certificate()),
-                "replicationKey",
-                quoted(replication.key())));
+    private String version() {
+        return Tools.variables(tools()).get("SIAGA_POSTGRES_VERSION");
     }
 
     /** One line of YAML. */
@@ -109,7 +85,7 @@ final class Percona implements Maker {
 
     @Override
     public Data data(String pod) {
-        return new Data(pod.replaceFirst("-0$", "-pgdata"), "pg15");
+        return new Data(pod.replaceFirst("-0$", "-pgdata"), "pg" + version());
     }
 
     @Override
@@ -124,6 +100,10 @@ final class Percona implements Maker {
 
     @Override
     public void furnish(String primary) {
+        Patience.until("the operator to set the password of postgres", TO_CREATE, () -> {
+            OrdersTables.connect(primary, "postgres").close();
+            return true;
+        });
         // md5, as in the lab's own image: a login by SCRAM costs its clients too much.
         OrdersTables.run(
                 primary,

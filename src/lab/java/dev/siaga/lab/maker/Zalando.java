@@ -17,15 +17,8 @@ import java.util.Map;
 final class Zalando implements Maker {
     private static final Template OPERATOR = Template.read("src/test/resources/lab/maker/zalando/operator.yaml");
     private static final Template CLUSTER = Template.read("src/test/resources/lab/maker/zalando/cluster.yaml");
-    private static final Path SPILO = Path.of("src/test/resources/lab/images/spilo/launch.py");
-    private static final Duration TO_CREATE = Duration.ofSeconds(90);
 
-    /** Takes connections and ends them, for as long as it is left alone. */
-    private static final String POOLER = """
-            import socket
-            server = socket.create_server(("", 5432))
-            while True:
-                server.accept()[0].close()""";
+    private static final Duration TO_CREATE = Duration.ofSeconds(90);
 
     @Override
     public String name() {
@@ -33,25 +26,8 @@ final class Zalando implements Maker {
     }
 
     @Override
-    public Map<String, Map<String, Object>> images() {
-        var patroni = Tools.installed().patroni();
-        return Map.of(
-                "ghcr.io/zalando/postgres-operator",
-                Map.of("entrypoint", List.of(Tools.zalando().resolve("cmd").toString()), "user", "1000"),
-                "ghcr.io/zalando/spilo-17",
-                Map.of(
-                        "entrypoint",
-                        List.of(
-                                patroni.resolve("bin/python3").toString(),
-                                Tools.repository().resolve(SPILO).toString()),
-                        "user",
-                        "root",
-                        "env",
-                        Map.of("SIAGA_PATRONI", patroni.toString())),
-                "registry.opensource.zalan.do/acid/pgbouncer",
-                Map.of("entrypoint", List.of("python3", "-c", POOLER)),
-                "ghcr.io/zalando/postgres-operator/logical-backup",
-                Map.of("entrypoint", List.of("sleep", "20")));
+    public List<String> tools() {
+        return List.of("zalando");
     }
 
     @Override
@@ -64,7 +40,12 @@ final class Zalando implements Maker {
             var cluster = Files.writeString(
                     folder.resolve("cluster.yaml"),
                     CLUSTER.filled(Map.of(
-                            "number", Integer.toString(city.number()), "standby", city.equals(first) ? "" : standby)));
+                            "number",
+                            Integer.toString(city.number()),
+                            "postgres",
+                            Tools.variables(tools()).get("SIAGA_POSTGRES_VERSION"),
+                            "standby",
+                            city.equals(first) ? "" : standby)));
             return List.of(
                     manifests.resolve("postgresql.crd.yaml"),
                     OPERATOR.overlay(

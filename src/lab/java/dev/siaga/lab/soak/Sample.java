@@ -1,11 +1,12 @@
 package dev.siaga.lab.soak;
 
 import dev.siaga.lab.City;
+import dev.siaga.lab.Command;
 import dev.siaga.lab.Lab;
-import dev.siaga.lab.OperatorProgram;
 import dev.siaga.lab.slo.Published;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -16,21 +17,22 @@ record Sample(Instant at, Map<Meter, Map<String, Double>> readings) {
     private static final double MEBIBYTE = 1024 * 1024;
     private static final Pattern REVISION = Pattern.compile("\"revision\":([0-9]+)");
     private static final Pattern IN_USE = Pattern.compile("\"dbSizeInUse\":([0-9]+)");
-    private static final String OF_THE_OPERATOR =
-            """
-            for process in /proc/[0-9]*; do
-              if [ "$(cat "$process/comm" 2>/dev/null)" = '%s' ]; then
-                grep -E '^(RssAnon|Threads):' "$process/status"
-                echo "Files: $(ls "$process/fd" | wc -l)"
-                echo "Sockets: $(ls -l "$process/fd" | grep -c 'socket:')"
-              fi
-            done""".formatted(OperatorProgram.chosen().processName());
+    /** It runs outside the container, which has no shell. */
+    private static final String OF_THE_OPERATOR = """
+        grep -E '^(RssAnon|Threads):' "/proc/$0/status"
+        echo "Files: $(ls "/proc/$0/fd" | wc -l)"
+        echo "Sockets: $(ls -l "/proc/$0/fd" | grep -c 'socket:')"
+        """;
 
     static Sample of(Lab lab) {
         var readings = new EnumMap<Meter, Map<String, Double>>(Meter.class);
         for (City city : lab.everyCity()) {
             for (String pod : lab.operator(city.name()).pods()) {
-                var told = lab.runInPod(city.name(), NAMESPACE, pod, OF_THE_OPERATOR);
+                var told = Command.run(List.of(
+                        "sh",
+                        "-c",
+                        OF_THE_OPERATOR,
+                        lab.city(city.name()).pids(NAMESPACE, pod).getFirst().toString()));
                 put(readings, Meter.MEMORY, pod, number("RssAnon:\\s+([0-9]+)", told) / 1024);
                 put(readings, Meter.THREADS, pod, number("Threads:\\s+([0-9]+)", told));
                 put(readings, Meter.FILES, pod, number("Files: ([0-9]+)", told));

@@ -3,6 +3,7 @@ package dev.siaga.adapter.patroni;
 import dev.siaga.lab.Credentials;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.lab.Template;
+import dev.siaga.lab.Tools;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -206,11 +207,7 @@ public final class RealPatroni implements AutoCloseable {
     }
 
     private static Path programs() {
-        try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
-            return versions.sorted().reduce((_, newest) -> newest).orElseThrow().resolve("bin");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Tools.installed().postgres();
     }
 
     private static void run(String... command) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Command;
 import dev.siaga.lab.Lab;
+import dev.siaga.lab.Tools;
 import dev.siaga.lab.maker.Maker;
 import dev.siaga.operator.EstateRights;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ record CityDatabase(RunningEstate running, City city) {
      */
     private static final String UPGRADE = """
             set -eu
-            bin=/usr/lib/postgresql/15/bin
+            bin=$0
             as='setpriv --reuid=postgres --regid=postgres --clear-groups'
             work=$(mktemp -d)
             trap 'rm -rf "$work"' EXIT
@@ -54,7 +55,11 @@ record CityDatabase(RunningEstate running, City city) {
     void upgrade() {
         var primary = running.estate().awaitPrimary();
         var upgrade = Stream.concat(
-                        Stream.of("sh", "-c", UPGRADE, "upgrade"),
+                        Stream.of(
+                                "sh",
+                                "-c",
+                                UPGRADE,
+                                Tools.installed().postgres().toString()),
                         Stream.concat(Stream.of(primary), running.estate().members(city).stream())
                                 .map(member ->
                                         Divergence.dataFolder(running, member).toString()))
@@ -132,7 +137,7 @@ record CityDatabase(RunningEstate running, City city) {
         }
     }
 
-    private void kubectl(String... words) {
+    void kubectl(String... words) {
         var answer = running.lab()
                 .kubectl(city.name())
                 .run(Stream.concat(Stream.of("--namespace", Estate.NAMESPACE), Stream.of(words))

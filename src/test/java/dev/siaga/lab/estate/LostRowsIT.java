@@ -10,6 +10,7 @@ import dev.siaga.api.v1alpha1.PendingDiscard;
 import dev.siaga.cli.Plugin;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Command;
+import dev.siaga.lab.Tools;
 import dev.siaga.lab.client.Attempt;
 import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LostRowsIT extends FaultScenario {
     private static final String ORDERS = "orders.public.orders";
     private static final String AS_POSTGRES =
-            "export PATH=/usr/lib/postgresql/15/bin:$PATH; exec setpriv --reuid=postgres --regid=postgres --clear-groups \"$@\"";
+            "export PATH=$0:$PATH; exec setpriv --reuid=postgres --regid=postgres --clear-groups \"$@\"";
 
     @Test
     @Order(1)
@@ -188,7 +189,17 @@ class LostRowsIT extends FaultScenario {
     }
 
     private static String asPostgres(Path folder, String script) {
-        return Command.run(List.of("sh", "-c", AS_POSTGRES, "sh", "env", "-C", folder.toString(), "sh", "-ec", script));
+        return Command.run(List.of(
+                "sh",
+                "-c",
+                AS_POSTGRES,
+                Tools.installed().postgres().toString(),
+                "env",
+                "-C",
+                folder.toString(),
+                "sh",
+                "-ec",
+                script));
     }
 
     private String siaga(String... arguments) {

@@ -40,7 +40,7 @@ class MemberLivenessIT {
 
     @BeforeAll
     static void startCity() throws IOException {
-        city = SingleCity.startWithNodes(folder.resolve("run"), LabImages.write(folder), 3);
+        city = SingleCity.startWithNodes(folder.resolve("run"), LabImages.withoutSiaga(Maker.MANIFESTS), 3);
         city.applyManifests(Maker.MANIFESTS
                 .manifests(City.JAKARTA, City.ALL, folder.resolve("estate"))
                 .getFirst()

@@ -139,8 +139,7 @@ class SoundnessIT extends FaultScenario {
         var refusal = assertThrows(
                 IllegalStateException.class,
                 () -> inContainer(
-                        member,
-                        "timeout 40 $SIAGA_PATRONI/bin/patronictl -c $PATRONI_HOME/patroni.yml promote-cluster $SCOPE --force"));
+                        member, "timeout 40 patronictl -c $PATRONI_HOME/patroni.yml promote-cluster $SCOPE --force"));
         assertTrue(refusal.getMessage().contains("Failed to promote orders-db cluster"), refusal.getMessage());
 
         running().estate().watchPrimaryIn(old(), () -> running().estate().isStreaming(old()));

@@ -34,7 +34,7 @@ class StaleTimelineIT extends FaultScenario {
         lab().stopProgram(turned.city().name(), Estate.NAMESPACE, turned.pod(), "patroni");
         faultBegins();
         var dying = RunningEstate.except(old(), turned.city()).getFirst();
-        lab().killProcess(dying.name(), "kubelet");
+        lab().killProcess(dying.name(), "nodes");
         running()
                 .until(
                         "its stream to be lost",
@@ -47,7 +47,7 @@ class StaleTimelineIT extends FaultScenario {
 
         assertEquals(turned.city(), takenOver("new-primary-died-at-once", turned.city()));
 
-        lab().startProcess(dying.name(), "kubelet");
+        lab().startProcess(dying.name(), "nodes");
         lab().healAll();
         running().settle();
         lookEvery(2);

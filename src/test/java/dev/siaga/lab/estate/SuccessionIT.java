@@ -182,8 +182,8 @@ class SuccessionIT extends FaultScenario {
                 "0",
                 Superuser.ask(
                         running().estate().primary().orElseThrow(),
-                        "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_replication WHERE client_addr = '%s'"
-                                .formatted(city.gatewayIp())));
+                        "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_replication WHERE strpos(application_name, '%s') = 0"
+                                .formatted(city)));
     }
 
     private void mendStreams(City city) {

@@ -129,6 +129,17 @@ class ZalandoIT extends FaultScenario {
         tell("zalando-cloned");
     }
 
+    @Test
+    @Order(6)
+    @Fault("zalando-patroni-crashed")
+    void a_primary_that_outlives_its_patroni_is_ended_before_another_city_writes() {
+        var primary = running().estate().awaitPrimary();
+        lab().runInPod(old().name(), Estate.NAMESPACE, primary.pod(), "pkill -KILL -x patroni");
+        lab().cutOff(old().name());
+
+        takenOver("zalando-patroni-crashed");
+    }
+
     /** The estate is whole with this primary, and is still when every operator has synced since. */
     private void staysWith(City primary) {
         assertEquals(primary, running().settle());

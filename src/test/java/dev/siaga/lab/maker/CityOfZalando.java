@@ -4,8 +4,6 @@ import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.lab.estate.LabImages;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -23,10 +21,6 @@ public final class CityOfZalando extends OperatorCity {
 
     @Override
     protected SingleCity open(Path folder) {
-        try {
-            return SingleCity.startWithNodes(folder, LabImages.write(folder, Maker.named("zalando")), NODES);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return SingleCity.startWithNodes(folder, LabImages.withoutSiaga(Maker.named("zalando")), NODES);
     }
 }

@@ -23,7 +23,7 @@ public record MakersLog(Path logs, String deployment, Predicate<String> round) {
 
     /** A round counts only if Patroni's configuration was written, changed or not. */
     public static MakersLog ofPercona(Path logs) {
-        return new MakersLog(logs, "percona-postgresql-operator", line -> line.startsWith("edit-config 0"));
+        return new MakersLog(logs, "percona-postgresql-operator", line -> line.contains("replaced configuration"));
     }
 
     /**
@@ -39,7 +39,7 @@ public record MakersLog(Path logs, String deployment, Predicate<String> round) {
                 () -> "; logs are in " + logs));
     }
 
-    long rounds(City city) {
+    public long rounds(City city) {
         return lines(city, round);
     }
 

@@ -37,7 +37,7 @@ class PerconaCityIT {
     @Test
     void a_city_that_leaves_primacy_and_comes_back_to_it_stays_what_it_is() throws IOException {
         var maker = Maker.named("percona");
-        try (var city = SingleCity.startWithNodes(folder.resolve("run"), LabImages.write(folder, maker), 3)) {
+        try (var city = SingleCity.startWithNodes(folder.resolve("run"), LabImages.withoutSiaga(maker), 3)) {
             maker.manifests(City.JAKARTA, List.of(City.JAKARTA), folder.resolve("estate"))
                     .forEach(manifest -> city.applyManifests(manifest.toString()));
             Patience.until("a primary", TO_START, () -> roles(city).equals(List.of("primary", "replica")));
@@ -63,6 +63,7 @@ class PerconaCityIT {
         Patience.until("a " + role, TO_MOVE, () -> roles(city).contains(role));
         var log = MakersLog.ofPercona(city.logs());
         long written = log.rounds(City.JAKARTA);
+        city.kubectl().run("-n", "orders", "annotate", "--overwrite", "postgrescluster", "orders-db", "lab=" + written);
         Patience.until(
                 "their operator to write again", TO_MOVE.multipliedBy(2), () -> log.rounds(City.JAKARTA) > written);
         Patience.until("a " + role, TO_MOVE, () -> roles(city).contains(role));
