@@ -4,7 +4,6 @@ import dev.siaga.rules.failover.Estate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -48,7 +47,7 @@ final class History {
             while (!faults.past() && world.failure().isEmpty()) {
                 world.run(world.now() + World.S);
             }
-            settle(estate, estate.scenario.patience(), "I6", mayNeedHuman(faults));
+            settle(estate, estate.scenario.patience(), "I6", faults.hits().containsKey(Fault.OLDER_VOLUME));
         }
         return new Result(
                 seed,
@@ -64,14 +63,13 @@ final class History {
     }
 
     /**
-     * An older volume loses the primary's writes for good. Siaga then rightly promotes nobody if the quorum has lost its
-     * record too, or if the member that has those writes doesn't lead its city.
+     * An older volume loses the primary's writes for good, so that fault never heals. Siaga then promotes nobody, and says
+     * so, unless it can prove which member has every acknowledged write.
      */
-    private static boolean mayNeedHuman(Faults faults) {
-        Set<Fault> hit = faults.hits().keySet();
-        return hit.contains(Fault.OLDER_VOLUME)
-                && Stream.of(Fault.QUORUM_WIPED, Fault.QUORUM_SET_BACK, Fault.STALE_LEADER)
-                        .anyMatch(hit::contains);
+    private static boolean waitsForHuman(SimEstate estate) {
+        return estate.witness.holder().isEmpty()
+                && Stream.of("Hold/RecoveryPointExceeded", "Hold/QuorumWiped")
+                        .anyMatch(estate.witness.decisions()::contains);
     }
 
     /** Goes on until the estate has been at rest at two looks in a row. */
@@ -79,13 +77,13 @@ final class History {
         return settle(estate, within, otherwise, false);
     }
 
-    private static long settle(SimEstate estate, long within, String otherwise, boolean mayStayVacant) {
+    private static long settle(SimEstate estate, long within, String otherwise, boolean dataLost) {
         World world = estate.world;
         long deadline = world.now() + within;
         int rested = 0;
         while (world.failure().isEmpty() && rested < 2) {
             if (world.now() > deadline) {
-                if (!mayStayVacant || estate.witness.holder().isPresent()) {
+                if (!dataLost || !waitsForHuman(estate)) {
                     estate.witness.violated(
                             otherwise + ": " + estate.unsettled().orElse("it did not stay at rest"));
                 }

@@ -134,7 +134,8 @@ class PlainPartsTest {
         assertEquals(Duration.ofSeconds(20), told.timing().ttl());
         assertTrue(told.failsafe() && told.synchronous() && told.rewinds() && told.logsHints());
         assertEquals(
-                new Facts.Slots(Set.of("siaga_a", "siaga_b"), Set.of("siaga_a"), true, Optional.empty()), told.slots());
+                new Facts.Slots(Set.of("siaga_a", "siaga_b"), Set.of("siaga_a"), true, Optional.of(List.of("logical"))),
+                told.slots());
         assertThrows(Problem.class, () -> PatroniObjects.settings("{"));
     }
 
@@ -220,7 +221,7 @@ class PlainPartsTest {
         assertTrue(text.contains("# Leave spec.standby of each as it is"), text);
         assertTrue(
                 text.contains(
-                        "# In jakarta, set in the spec of the postgresql orders-db: patroni: {failsafe_mode: false}, enableMasterLoadBalancer: true\n"),
+                        "# In jakarta, set in the spec of the postgresql orders-db: patroni: {failsafe_mode: false}, enableMasterLoadBalancer: true, allowedSourceRanges: [CHANGE-ME-to-the-networks-of-all-cities]\n"),
                 text);
     }
 
