@@ -22,6 +22,28 @@ quorum:
     image: ETCD
     storageClass: ""
     size: 10Gi
+    # For the load balancer through which the other cities reach it, for example to make that internal.
+    serviceAnnotations: {}
+    # The member takes the operator's priorityClassName and tolerations, unless you set them here. It doesn't take the
+    # operator's nodeSelector and affinity: its volume may exist on one Node only. Change one city at a time, because the member restarts.
+    priorityClassName: ""
+    tolerations: []
+    nodeSelector: {}
+    affinity: {}
+    annotations: {}
+    podLabels: {}
+    podAnnotations: {}
+  # The CronJob for snapshots and the Job for users. They run the member's image, and their values work as the member's do.
+  jobs:
+    # A static busybox, because etcd's image has no shell.
+    shellImage: BUSYBOX
+    priorityClassName: ""
+    tolerations: []
+    nodeSelector: {}
+    affinity: {}
+    annotations: {}
+    podLabels: {}
+    podAnnotations: {}
   # Users and roles of the quorum, for all cities, by a Job after each install and upgrade: in one city's release only, once that city's
   # member runs and the Secrets siaga-quorum-users and siaga-quorum-user are there (docs/quorum.md).
   users:
@@ -45,7 +67,16 @@ image:
   repository: ghcr.io/siaga-dev/siaga
   # The chart's own version if nothing is named.
   tag: ""
+  # Such as sha256:0123...
+  digest: ""
+# For the Pods of the operator and of the quorum.
 imagePullSecrets: []
+# For every object and every Pod.
+commonLabels: {}
+
+# As a subchart, Siaga also takes imagePullSecrets, commonLabels, priorityClassName, tolerations and nodeSelector from
+# global, and accepts enabled for the parent's condition. With namespaceOverride it runs outside the parent's namespace.
+namespaceOverride: ""
 
 # Every replica renews primacy, one of them decides.
 replicas: 2
@@ -59,6 +90,11 @@ resources:
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []
+affinity: {}
+# For the operator's Deployment, and for its Pods.
+annotations: {}
+podLabels: {}
+podAnnotations: {}
 
 # More settings, as environment variables, such as SIAGA_PAGE_ENABLED: "false". docs/install.md lists them. A list such as
 # SIAGA_REACH_FORBIDDEN replaces the default: repeat what is to stay.
@@ -68,6 +104,8 @@ settings: {}
 # A ServiceMonitor and a PrometheusRule, where the Prometheus Operator is.
 monitoring:
   enabled: false
+  # kube-prometheus-stack selects only those with its label, such as release: kube-prometheus-stack
+  labels: {}
 
 # ConfigMaps that Grafana's sidecar finds by the label grafana_dashboard.
 dashboards:

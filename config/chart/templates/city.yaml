@@ -1,4 +1,4 @@
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: siaga-city, namespace: {{ .Release.Namespace | quote }}, labels: {{ include "siaga.labels" . }}}
+metadata: {name: siaga-city, namespace: {{ include "siaga.namespace" . | quote }}, labels: {{ include "siaga.labels" . }}}
 data: {{ include "siaga.city" . }}

@@ -3,7 +3,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: siaga-dashboards
-  namespace: {{ .Release.Namespace | quote }}
+  namespace: {{ include "siaga.namespace" . | quote }}
   labels: {{ include "siaga.labels" . | fromJson | merge (dict "grafana_dashboard" "1") | toJson }}
 data:
   {{- range $path, $content := .Files.Glob "files/*.json" }}
