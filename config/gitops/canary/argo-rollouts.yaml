@@ -29,7 +29,9 @@ spec:
       analysis:
         templates: [{templateName: siaga-canary}]
         args: [{name: slo, value: api-canary}]
+        startingStep: 1
       steps:
+        - pause: {duration: 6m} # Siaga keeps its verdict of the previous canary for five minutes after that one's last request
         - setWeight: 10
         - pause: {duration: 15m}
         - setWeight: 50

@@ -36,7 +36,7 @@ class CanaryFilesTest {
     }
 
     @Test
-    void argo_rollouts_and_flagger_read_the_judgement_of_that_service_level() throws IOException {
+    void argo_rollouts_reads_the_judgement_of_that_service_level() throws IOException {
         JsonNode analysis = object("argo-rollouts.yaml", "AnalysisTemplate").at("/spec/metrics/0");
         JsonNode rollout = object("argo-rollouts.yaml", "Rollout").at("/spec/strategy/canary/analysis");
         assertTrue(analysis.at("/provider/prometheus/query").asText().contains(METRIC));
@@ -47,13 +47,9 @@ class CanaryFilesTest {
                 rollout.at("/templates/0/templateName").asText());
         assertEquals(NAME, rollout.at("/args/0/value").asText());
 
-        JsonNode template = object("flagger.yaml", "MetricTemplate");
-        JsonNode metric = object("flagger.yaml", "Canary").at("/spec/analysis/metrics/0");
-        assertTrue(template.at("/spec/query").asText().contains(METRIC));
-        assertEquals(
-                template.at("/metadata/name").asText(),
-                metric.at("/templateRef/name").asText());
-        assertEquals(NAME, metric.at("/templateVariables/slo").asText());
+        JsonNode steps = object("argo-rollouts.yaml", "Rollout").at("/spec/strategy/canary/steps");
+        assertEquals("6m", steps.at("/0/pause/duration").asText(), "the verdict of the previous canary must end first");
+        assertEquals(1, rollout.path("startingStep").asInt());
         String made = METRIC.replace('_', '.');
         assertTrue(Files.readString(Path.of("src/main/java/dev/siaga/slo/SloMetrics.java"))
                 .contains("\"" + made + "\""));

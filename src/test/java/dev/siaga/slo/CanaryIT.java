@@ -72,19 +72,18 @@ class CanaryIT extends MeasuredService {
         });
     }
 
-    /** As Argo Rollouts and Flagger ask, with what they put into the query. */
+    /** As Argo Rollouts asks, with what it puts into the query. */
     @Test
     void release_tools_are_told_of_a_worse_canary_and_of_no_other() throws Exception {
         String argo = query("argo-rollouts.yaml");
-        String flagger = query("flagger.yaml");
         String healthy = "siaga_slo_canary_healthy{namespace=\"orders\",scope=\"city\",slo=\"api-canary\"}";
 
         page.set(healthy, Double.NaN);
-        AppliedSlo.soon().until(() -> prometheus.ask(flagger) == 0 && Double.isNaN(prometheus.ask(argo)));
+        AppliedSlo.soon().until(() -> Double.isNaN(prometheus.ask(argo)));
         page.set(healthy, 1);
-        AppliedSlo.soon().until(() -> prometheus.ask(flagger) == 0 && prometheus.ask(argo) == 1);
+        AppliedSlo.soon().until(() -> prometheus.ask(argo) == 1);
         page.set(healthy, 0);
-        AppliedSlo.soon().until(() -> prometheus.ask(flagger) == 1 && prometheus.ask(argo) == 0);
+        AppliedSlo.soon().until(() -> prometheus.ask(argo) == 0);
     }
 
     private static String query(String file) throws IOException {
@@ -94,8 +93,6 @@ class CanaryIT extends MeasuredService {
                 .findFirst()
                 .orElseThrow()
                 .replaceAll("^ *query: | # .*$", "")
-                .replace("{{ namespace }}", "orders")
-                .replace("{{ variables.slo }}", "api-canary")
                 .replace("{{args.slo}}", "api-canary");
     }
 
