@@ -1000,7 +1000,8 @@ spec:
                 type: "object"
                 x-kubernetes-validations:
                 - message: "streaming.host must be a host name or an IP address: write\
-                    \ the port as streaming.port"
+                    \ the port as streaming.port, and one address, no list, such as\
+                    \ that of a load balancer"
                   rule: "self.host.matches('^([A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f.:]*)$')"
                 - message: "streaming.readHost must be a host name or an IP address:\
                     \ write the port as streaming.port, it is the same for both"

@@ -125,8 +125,8 @@ spec:
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
                 type: "string"
               indicator:
-                description: "What is measured: exactly one of ratio, latency, probe\
-                  \ and saturation."
+                description: "What is measured: one of ratio, latency, probe, saturation\
+                  \ and queries."
                 properties:
                   latency:
                     description: "Requests answered within a time, from a histogram."
@@ -187,6 +187,37 @@ spec:
                     required:
                     - "selector"
                     type: "object"
+                  queries:
+                    description: "Two queries of your own, for what no other kind\
+                      \ can express."
+                    properties:
+                      bad:
+                        description: "PromQL of the bad events. Siaga replaces {{.window}}\
+                          \ with the length of each window, and sums the resulting\
+                          \ series. No series means no bad event, as long as total\
+                          \ has some."
+                        maxLength: 4096
+                        minLength: 1
+                        type: "string"
+                      perSecond:
+                        description: "true if both queries give events per second,\
+                          \ as rate does. Left out: they give the number of events\
+                          \ in the window, as increase does."
+                        type: "boolean"
+                      total:
+                        description: "PromQL of all events, with {{.window}} as in\
+                          \ bad."
+                        maxLength: 4096
+                        minLength: 1
+                        type: "string"
+                    required:
+                    - "bad"
+                    - "total"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "indicator.queries.bad must contain {{.window}}, as\
+                        \ in sum(increase(errors_total[{{.window}}]))"
+                      rule: "self.bad.contains('{{.window}}')"
                   ratio:
                     description: "Bad or good events of all events, each a counter."
                     properties:
@@ -321,11 +352,11 @@ spec:
                         \ m.name == l.name))"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "indicator must have exactly one of ratio, latency, probe\
-                    \ and saturation"
+                - message: "indicator must have exactly one of ratio, latency, probe,\
+                    \ saturation and queries"
                   rule: "(has(self.ratio) ? 1 : 0) + (has(self.latency) ? 1 : 0) +\
-                    \ (has(self.probe) ? 1 : 0) + (has(self.saturation) ? 1 : 0) ==\
-                    \ 1"
+                    \ (has(self.probe) ? 1 : 0) + (has(self.saturation) ? 1 : 0) +\
+                    \ (has(self.queries) ? 1 : 0) == 1"
               maintenance:
                 description: "Announced maintenances: what happens in them counts\
                   \ neither as good nor as bad, and nobody is called."
@@ -659,9 +690,9 @@ spec:
             - message: "recording has no meaning for a saturation, which has no counts\
                 \ to record: remove it"
               rule: "!has(self.indicator.saturation) || self.recording == 'None'"
-            - message: "canary has no meaning for a saturation, which counts no requests:\
-                \ remove it"
-              rule: "!has(self.canary) || !has(self.indicator.saturation)"
+            - message: "canary has no meaning for a saturation, which counts no requests,\
+                \ or for queries: remove it"
+              rule: "!has(self.canary) || !(has(self.indicator.saturation) || has(self.indicator.queries))"
             - message: "recordingLabels without recording: PrometheusRule: add it,\
                 \ or remove recordingLabels"
               rule: "!has(self.recordingLabels) || self.recording == 'PrometheusRule'"

@@ -67,3 +67,18 @@ spec:
         - {name: headroom, severity: SEV4, ratio: 0.67} # the usual peak
         - {name: soon, severity: SEV3, reachedWithin: 1h}
   prometheus: {urls: ["http://prometheus.monitoring.svc:9090"]}
+---
+# Two queries of your own, where one selector isn't enough. Siaga puts the length of each window for {{.window}}.
+apiVersion: siaga.dev/v1alpha1
+kind: ServiceSLO
+metadata: {name: api-answers, namespace: orders}
+spec:
+  service: api
+  objective: 99.5
+  indicator:
+    queries:
+      bad: |
+        (sum(increase(http_requests_total{job="api",code=~"5.."}[{{.window}}])) or vector(0))
+        + (sum(increase(http_request_timeouts_total{job="api"}[{{.window}}])) or vector(0))
+      total: 'sum(increase(http_requests_total{job="api"}[{{.window}}]))'
+  prometheus: {urls: ["http://prometheus.monitoring.svc:9090"]}

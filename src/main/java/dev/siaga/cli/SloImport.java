@@ -1,9 +1,10 @@
 package dev.siaga.cli;
 
+import dev.siaga.adapter.wire.MalformedAnswer;
+import dev.siaga.adapter.wire.WrittenText;
 import dev.siaga.cli.imports.ImportedLevels;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -65,11 +66,14 @@ final class SloImport implements Callable<Integer> {
     private ImportedLevels read() {
         try {
             byte[] text = file.toString().equals("-") ? System.in.readAllBytes() : Files.readAllBytes(file);
-            return ImportedLevels.of(new String(text, StandardCharsets.UTF_8), prometheus);
+            String name = file.toString();
+            return ImportedLevels.of(WrittenText.normalized(name, WrittenText.decoded(name, text)), prometheus);
         } catch (NoSuchFileException _) {
             throw new Problem(file + " can't be read: there is no such file");
         } catch (IOException e) {
             throw new Problem("%s can't be read: %s".formatted(file, e.getMessage()));
+        } catch (MalformedAnswer e) {
+            throw new Problem(e.getMessage());
         } catch (YamlEngineException e) {
             throw new Problem("%s is no YAML: %s".formatted(file, e.getMessage()));
         } catch (IllegalArgumentException e) {

@@ -83,6 +83,10 @@ final class SloMapping {
         if (indicator.probe() != null) {
             return new Indicator.Probe(indicator.probe().selector());
         }
+        if (indicator.queries() != null) {
+            ServiceIndicator.Queries queries = indicator.queries();
+            return new Indicator.Queries(queries.bad(), queries.total(), Boolean.TRUE.equals(queries.perSecond()));
+        }
         if (indicator.latency() != null) {
             return latency(indicator.latency());
         }

@@ -8,6 +8,7 @@ import org.junit.platform.suite.api.Suite;
 @SelectClasses(
         names = {
             "dev.siaga.adapter.prometheus.IndicatorReaderIT",
+            "dev.siaga.adapter.prometheus.QueriesIT",
             "dev.siaga.slo.RecordedReaderIT",
             "dev.siaga.city.SettingsClientIT",
             "dev.siaga.page.PictureIT",

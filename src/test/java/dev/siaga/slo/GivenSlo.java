@@ -22,7 +22,7 @@ import java.util.Optional;
 /** ServiceSLOs as the API server hands them out, defaults filled in. */
 public final class GivenSlo {
     public static final Instant NOW = Instant.parse("2026-11-20T10:00:00Z");
-    static final ServiceIndicator RATIO = new ServiceIndicator(new Ratio("bad", null, "total"), null, null, null);
+    static final ServiceIndicator RATIO = new ServiceIndicator(new Ratio("bad", null, "total"), null, null, null, null);
     static final Reading<Counts> NO_PERIOD = new Reading.Missing<>("timeout", List.of());
     static final Window THIRTY_DAYS = new Window("Rolling", "720h", "UTC");
     private static final Prometheus PROMETHEUS =
@@ -73,11 +73,11 @@ public final class GivenSlo {
     }
 
     static ServiceIndicator saturation(Double limit, String limitQuery) {
-        return new ServiceIndicator(null, null, null, new Saturation("gauge", limit, limitQuery, "1h", null));
+        return new ServiceIndicator(null, null, null, new Saturation("gauge", limit, limitQuery, "1h", null), null);
     }
 
     static ServiceIndicator latency(String buckets) {
-        return new ServiceIndicator(null, new Latency("seconds", null, "300ms", buckets, null), null, null);
+        return new ServiceIndicator(null, new Latency("seconds", null, "300ms", buckets, null), null, null, null);
     }
 
     static Tier tier(Double burnRate, Double budgetFraction, String shortWindow) {

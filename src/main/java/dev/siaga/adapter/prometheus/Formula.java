@@ -6,6 +6,7 @@ import dev.siaga.rules.slo.Indicator.Buckets;
 import dev.siaga.rules.slo.Indicator.GoodOfTotal;
 import dev.siaga.rules.slo.Indicator.Latency;
 import dev.siaga.rules.slo.Indicator.Probe;
+import dev.siaga.rules.slo.Indicator.Queries;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
@@ -39,6 +40,10 @@ record Formula(String source, String total, String bad) {
                 yield new Formula(total, all, counted.apply(bad) + " or 0 * " + all);
             }
             case GoodOfTotal(String good, String total) -> good(total, counted.apply(total), counted.apply(good));
+            case Queries queries -> {
+                String all = PromQl.events(queries, queries.total(), samples);
+                yield new Formula(all, all, PromQl.events(queries, queries.bad(), samples) + " or 0 * " + all);
+            }
             case Probe(String selector) ->
                 good(selector, PromQl.samples(selector, samples), PromQl.good(selector, samples));
             case Latency latency when latency.buckets() == Buckets.NATIVE -> natively(latency, samples);

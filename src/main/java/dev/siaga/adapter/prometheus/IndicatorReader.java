@@ -8,6 +8,8 @@ import dev.siaga.rules.slo.Indicator.Buckets;
 import dev.siaga.rules.slo.Indicator.GoodOfTotal;
 import dev.siaga.rules.slo.Indicator.Latency;
 import dev.siaga.rules.slo.Indicator.Probe;
+import dev.siaga.rules.slo.Indicator.Queries;
+import dev.siaga.rules.slo.Plausibility;
 import dev.siaga.rules.slo.Reading;
 import dev.siaga.rules.slo.Reading.Absent;
 import dev.siaga.rules.slo.Reading.Evidence;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,13 +46,22 @@ public class IndicatorReader {
     public Reading<Counts> counts(PrometheusAccess access, Indicator indicator, Instant from, Instant to) {
         Duration window = Duration.between(from, to);
         return switch (indicator) {
-            case BadOfTotal(String bad, String total) -> bad(access, bad, total, window, to);
+            case BadOfTotal(String bad, String total) ->
+                bad(access, PromQl.increase(bad, window), PromQl.increase(total, window), window, to);
+            case Queries queries ->
+                bad(
+                        access,
+                        PromQl.events(queries, queries.bad(), window),
+                        PromQl.events(queries, queries.total(), window),
+                        window,
+                        to);
             case GoodOfTotal(String good, String total) -> good(access, good, total, window, to);
             case Probe(String selector) ->
-                good(
+                ofGood(
                         ask(access, PromQl.samples(selector, window), to),
                         ask(access, PromQl.good(selector, window), to),
-                        "no samples");
+                        window,
+                        () -> "no samples");
             case Latency latency when latency.buckets() == Buckets.NATIVE -> natively(access, latency, window, to);
             case Latency latency -> classically(access, latency, window, to);
         };
@@ -92,15 +104,9 @@ public class IndicatorReader {
 
     /** A counter of bad events need not exist before the first of them. */
     private Reading<Counts> bad(PrometheusAccess access, String bad, String total, Duration window, Instant to) {
-        Figure all = ask(access, PromQl.increase(total, window), to);
-        Figure some = ask(access, PromQl.increase(bad, window), to);
-        return ofBoth(
-                all,
-                some,
-                counted -> some.match(
-                        failed -> measured(new Counts(Math.max(0, failed), counted), to, all, some),
-                        () -> measured(new Counts(0, counted), to, all, some),
-                        lost -> lost(lost, all, some)));
+        Figure all = ask(access, total, to);
+        Figure some = ask(access, bad, to);
+        return ofBoth(all, some, counted -> measured(some.value(), window, all, some));
     }
 
     /**
@@ -112,24 +118,23 @@ public class IndicatorReader {
         Figure some = ask(access, PromQl.increase(good, window), to);
         String absent = "nothing of " + good + " in the window, while there is of " + total;
         if (some.state() != Figure.State.ABSENT || all.value() <= 0) {
-            return good(all, some, absent);
+            return ofGood(all, some, window, () -> absent);
         }
         Figure earlier = ask(access, PromQl.increase(good, window.plus(GOOD_BEFORE)), to);
         return earlier.match(
-                _ -> measured(Counts.ofGood(0, all.value()), to, all, some),
+                _ -> measured(all.value(), window, all, some),
                 () -> senseless(absent, all, some),
                 lost -> lost(lost, all, some));
     }
 
-    private Reading<Counts> good(Figure all, Figure some, String absent) {
+    /** Without traffic, good events need not exist. */
+    private static Reading<Counts> ofGood(Figure all, Figure some, Duration window, Supplier<String> absent) {
         return ofBoth(
                 all,
                 some,
-                counted -> some.match(
-                        good -> measured(
-                                Counts.ofGood(good, counted), all.evidence().at(), all, some),
-                        () -> senseless(absent, all, some),
-                        lost -> lost(lost, all, some)));
+                counted -> counted > 0 && some.state() == Figure.State.ABSENT
+                        ? senseless(absent.get(), all, some)
+                        : measured(counted - some.value(), window, all, some));
     }
 
     private Reading<Counts> natively(PrometheusAccess access, Latency latency, Duration window, Instant to) {
@@ -138,22 +143,18 @@ public class IndicatorReader {
         return ofTotal(
                 all,
                 share,
-                counted -> share.match(
-                        within -> measured(Counts.ofGood(within * counted, counted), to, all, share),
-                        () -> senseless(latency.histogram() + " is no native histogram", all, share),
-                        lost -> lost(lost, all, share)));
+                counted -> counted <= 0
+                        ? measured(0, window, all, share)
+                        : share.match(
+                                within -> measured(counted - within * counted, window, all, share),
+                                () -> senseless(latency.histogram() + " is no native histogram", all, share),
+                                lost -> lost(lost, all, share)));
     }
 
     private Reading<Counts> classically(PrometheusAccess access, Latency latency, Duration window, Instant to) {
         Figure all = ask(access, PromQl.requests(latency, window), to);
         Figure within = ask(access, PromQl.within(latency, window), to);
-        return ofBoth(
-                all,
-                within,
-                counted -> within.match(
-                        good -> measured(Counts.ofGood(good, counted), to, all, within),
-                        () -> senseless(noBoundary(access, latency, to), all, within),
-                        lost -> lost(lost, all, within)));
+        return ofGood(all, within, window, () -> noBoundary(access, latency, to));
     }
 
     private String noBoundary(PrometheusAccess access, Latency latency, Instant to) {
@@ -186,12 +187,10 @@ public class IndicatorReader {
         return some.lost() && !all.lost() ? lost(some, all, some) : ofTotal(all, some, counted);
     }
 
-    /** Without a total nothing else matters, and with a total of zero there is no share of anything. */
+    /** Without a total nothing else matters. */
     private static Reading<Counts> ofTotal(Figure all, Figure some, DoubleFunction<Reading<Counts>> counted) {
         return all.match(
-                total -> total > 0
-                        ? counted.apply(total)
-                        : measured(new Counts(0, 0), all.evidence().at(), all, some),
+                counted,
                 () -> new Absent<>(
                         "no samples for " + all.evidence().query(), List.of(all.evidence(), some.evidence())),
                 lost -> lost(lost, all, some));
@@ -201,8 +200,9 @@ public class IndicatorReader {
         return Figure.of(query, client.query(access, query, time), time);
     }
 
-    private static Reading<Counts> measured(Counts counts, Instant at, Figure all, Figure some) {
-        return new Measured<>(counts, at, List.of(all.evidence(), some.evidence()));
+    private static Reading<Counts> measured(double bad, Duration window, Figure all, Figure some) {
+        return Plausibility.reading(
+                bad, all.value(), window, all.evidence().at(), List.of(all.evidence(), some.evidence()));
     }
 
     private static Reading<Counts> lost(Figure lost, Figure all, Figure some) {

@@ -6,9 +6,12 @@ import dev.siaga.rules.slo.Indicator.BadOfTotal;
 import dev.siaga.rules.slo.Indicator.GoodOfTotal;
 import dev.siaga.rules.slo.Indicator.Latency;
 import dev.siaga.rules.slo.Indicator.Probe;
+import dev.siaga.rules.slo.Indicator.Queries;
+import dev.siaga.rules.slo.Plausibility;
 import dev.siaga.rules.slo.Reading;
 import dev.siaga.rules.slo.Reading.Measured;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.time.Instant;
 
 /** Reads those events of an indicator whose series carry a label, or all others. */
@@ -36,14 +39,15 @@ public class PartReader {
         // A canary that has failed from its first request on has no series of good ones: counted like bad ones, they
         // may be missing.
         if (indicator instanceof GoodOfTotal(String good, String total)) {
-            return turned(reader.counts(access, of(new BadOfTotal(good, total), part), from, to));
+            return turned(
+                    reader.counts(access, of(new BadOfTotal(good, total), part), from, to), Duration.between(from, to));
         }
         return reader.counts(access, of(indicator, part), from, to);
     }
 
-    private static Reading<Counts> turned(Reading<Counts> reading) {
+    private static Reading<Counts> turned(Reading<Counts> reading, Duration window) {
         return reading instanceof Measured<Counts>(Counts counts, Instant at, var evidence)
-                ? new Measured<>(Counts.ofGood(counts.bad(), counts.total()), at, evidence)
+                ? Plausibility.reading(counts.total() - counts.bad(), counts.total(), window, at, evidence)
                 : reading;
     }
 
@@ -54,6 +58,7 @@ public class PartReader {
                 new BadOfTotal(matching(bad, matcher), matching(total, matcher));
             case GoodOfTotal(String good, String total) ->
                 new GoodOfTotal(matching(good, matcher), matching(total, matcher));
+            case Queries _ -> throw new IllegalArgumentException("the definition refuses a canary beside queries");
             case Probe(String selector) -> new Probe(matching(selector, matcher));
             case Latency latency ->
                 new Latency(

@@ -2,6 +2,7 @@ package dev.siaga.adapter.prometheus;
 
 import dev.siaga.rules.slo.Indicator.Gauge;
 import dev.siaga.rules.slo.Indicator.Latency;
+import dev.siaga.rules.slo.Indicator.Queries;
 import java.math.BigDecimal;
 import java.time.Duration;
 
@@ -17,6 +18,12 @@ final class PromQl {
 
     static String increase(String selector, Duration window) {
         return "sum(increase(" + selector + range(window) + "))";
+    }
+
+    /** One of the user's queries, as the number of events in the window. A comment at its end must not hide the parenthesis. */
+    static String events(Queries queries, String query, Duration window) {
+        String sum = "sum(" + query.replace(Queries.WINDOW, duration(window)) + (query.contains("#") ? "\n)" : ")");
+        return queries.perSecond() ? sum + " * " + window.toMillis() / 1000.0 : sum;
     }
 
     static String samples(String selector, Duration window) {

@@ -13,6 +13,8 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -28,15 +30,21 @@ public class PrometheusClient {
     private final Connections connections;
     private final BoundedExchange exchange;
     private final Turns turns;
+    private final TenantBindings tenants;
 
     public PrometheusClient(PrometheusSettings settings, Reach reach) {
         this.settings = settings;
         this.connections = new Connections(settings, reach);
         this.exchange = new BoundedExchange(settings.maxAnswer());
         this.turns = new Turns(settings.maxInFlight());
+        this.tenants = new TenantBindings(settings.tenants().orElseGet(List::of));
     }
 
     public QueryAnswer query(PrometheusAccess access, String query, Instant time) {
+        Optional<String> refusal = tenants.refusal(access);
+        if (refusal.isPresent()) {
+            return new Unreachable(refusal.get());
+        }
         try {
             if (!turns.take(access.namespace(), settings.queueTimeout())) {
                 return new Unreachable("%d other queries were in flight for %d ms"

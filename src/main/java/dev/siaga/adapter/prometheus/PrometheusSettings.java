@@ -3,6 +3,8 @@ package dev.siaga.adapter.prometheus;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** How long to wait for an answer, how many to wait for at once, and how much of each to read. */
 @ConfigMapping(prefix = "siaga.prometheus")
@@ -26,4 +28,7 @@ public interface PrometheusSettings {
     /** Largest answer read, in bytes. */
     @WithDefault("1048576")
     int maxAnswer();
+
+    /** Bindings as {@code namespace=tenant}. If there are any, a namespace may name only its own tenants in X-Scope-OrgID. */
+    Optional<List<String>> tenants();
 }

@@ -2,8 +2,8 @@ package dev.siaga.adapter.prometheus;
 
 import dev.siaga.adapter.prometheus.Recording.Quantity;
 import dev.siaga.rules.slo.Counts;
+import dev.siaga.rules.slo.Plausibility;
 import dev.siaga.rules.slo.Reading;
-import dev.siaga.rules.slo.Reading.Measured;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,10 +35,8 @@ public class RecordedReader {
         Figure total = reader.ask(access, recording.sum(Quantity.EVENTS, window), to);
         Figure bad = reader.ask(access, recording.sum(Quantity.BAD_EVENTS, window), to);
         return known(total) && known(bad) && total.value() >= 0
-                ? Optional.of(new Measured<>(
-                        new Counts(Math.max(0, bad.value()), total.value()),
-                        to,
-                        List.of(total.evidence(), bad.evidence())))
+                ? Optional.of(Plausibility.reading(
+                        bad.value(), total.value(), window, to, List.of(total.evidence(), bad.evidence())))
                 : Optional.empty();
     }
 

@@ -134,6 +134,14 @@ public final class Fields {
                 .toList();
     }
 
+    /** A list, of which a single item may stand without brackets. */
+    public List<String> textOrTexts(String name) {
+        return present(name)
+                .filter(JsonNode::isTextual)
+                .map(node -> List.of(node.textValue()))
+                .orElseGet(() -> texts(name));
+    }
+
     public boolean has(String name) {
         return present(name).isPresent();
     }

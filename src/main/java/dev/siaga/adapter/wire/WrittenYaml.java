@@ -55,7 +55,8 @@ public final class WrittenYaml {
      *
      * @param name of the file, for messages
      */
-    public static JsonNode tree(String name, String text) {
+    public static JsonNode tree(String name, String written) {
+        String text = WrittenText.normalized(name, written);
         List<Object> documents = new ArrayList<>();
         try {
             new Load(LoadSettings.builder().setSchema(new Texts()).build())

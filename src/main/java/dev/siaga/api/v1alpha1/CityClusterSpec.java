@@ -129,7 +129,8 @@ public record CityClusterSpec(
     /** The stable address of the city's primary database, reachable from every other city, such as a LoadBalancer Service. */
     @ValidationRule(
             value = "self.host.matches(" + CityClusterSpec.HOST + ")",
-            message = "streaming.host must be a host name or an IP address: write the port as streaming.port")
+            message =
+                    "streaming.host must be a host name or an IP address: write the port as streaming.port, and one address, no list, such as that of a load balancer")
     @ValidationRule(
             value = "!has(self.readHost) || self.readHost.matches(" + CityClusterSpec.HOST + ")",
             message =

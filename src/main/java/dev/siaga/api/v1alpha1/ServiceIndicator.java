@@ -11,8 +11,8 @@ import java.util.List;
 /** What a ServiceSLO measures: exactly one kind. Counters are summed over all their series before they are divided. Names are Prometheus'. */
 @ValidationRule(
         value =
-                "(has(self.ratio) ? 1 : 0) + (has(self.latency) ? 1 : 0) + (has(self.probe) ? 1 : 0) + (has(self.saturation) ? 1 : 0) == 1",
-        message = "indicator must have exactly one of ratio, latency, probe and saturation")
+                "(has(self.ratio) ? 1 : 0) + (has(self.latency) ? 1 : 0) + (has(self.probe) ? 1 : 0) + (has(self.saturation) ? 1 : 0) + (has(self.queries) ? 1 : 0) == 1",
+        message = "indicator must have exactly one of ratio, latency, probe, saturation and queries")
 public record ServiceIndicator(
         @JsonPropertyDescription("Bad or good events of all events, each a counter.")
         Ratio ratio,
@@ -24,10 +24,14 @@ public record ServiceIndicator(
         Probe probe,
 
         @JsonPropertyDescription("A gauge against a limit, with the time predicted until it is reached.")
-        Saturation saturation) {
+        Saturation saturation,
+
+        @JsonPropertyDescription("Two queries of your own, for what no other kind can express.")
+        Queries queries) {
+    public static final int LONGEST_QUERY = 4096;
 
     /** As {@link FailoverPolicySpec#DURATION}, down to a nanosecond: few boundaries of real histograms are whole milliseconds. */
-    static final String THRESHOLD =
+    public static final String THRESHOLD =
             "^([0-9]+h)?([0-9]+m)?([0-9]+([.][0-9]{1,9})?s)?([0-9]+([.][0-9]{1,6})?ms)?([0-9]+us)?$";
 
     /** Counters of events. */
@@ -45,6 +49,26 @@ public record ServiceIndicator(
 
             @Required @Size(min = 1, max = 1024) @JsonPropertyDescription("Selector of the counters of all events.")
             String total) {}
+
+    /** Bad events and all events as PromQL. */
+    @ValidationRule(
+            value = "self.bad.contains('{{.window}}')",
+            message = "indicator.queries.bad must contain {{.window}}, as in sum(increase(errors_total[{{.window}}]))")
+    public record Queries(
+            @Required
+            @Size(min = 1, max = ServiceIndicator.LONGEST_QUERY)
+            @JsonPropertyDescription(
+                    "PromQL of the bad events. Siaga replaces {{.window}} with the length of each window, and sums the resulting series. No series means no bad event, as long as total has some.")
+            String bad,
+
+            @Required
+            @Size(min = 1, max = ServiceIndicator.LONGEST_QUERY)
+            @JsonPropertyDescription("PromQL of all events, with {{.window}} as in bad.")
+            String total,
+
+            @JsonPropertyDescription(
+                    "true if both queries give events per second, as rate does. Left out: they give the number of events in the window, as increase does.")
+            Boolean perSecond) {}
 
     /** A histogram of durations. */
     @ValidationRule(

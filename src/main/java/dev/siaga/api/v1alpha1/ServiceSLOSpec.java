@@ -62,8 +62,8 @@ import java.util.Map;
         value = "!has(self.indicator.saturation) || self.recording == 'None'",
         message = "recording has no meaning for a saturation, which has no counts to record: remove it")
 @ValidationRule(
-        value = "!has(self.canary) || !has(self.indicator.saturation)",
-        message = "canary has no meaning for a saturation, which counts no requests: remove it")
+        value = "!has(self.canary) || !(has(self.indicator.saturation) || has(self.indicator.queries))",
+        message = "canary has no meaning for a saturation, which counts no requests, or for queries: remove it")
 @ValidationRule(
         value = "!has(self.recordingLabels) || self.recording == 'PrometheusRule'",
         message = "recordingLabels without recording: PrometheusRule: add it, or remove recordingLabels")
@@ -92,7 +92,7 @@ public record ServiceSLOSpec(
                 "City: every city has a budget of its own. Global: one budget over all cities of the namespace's FailoverPolicy, whose counts are summed through the quorum; one Incident for all. It can't be changed.")
         String scope,
 
-        @Required @JsonPropertyDescription("What is measured: exactly one of ratio, latency, probe and saturation.")
+        @Required @JsonPropertyDescription("What is measured: one of ratio, latency, probe, saturation and queries.")
         ServiceIndicator indicator,
 
         @Default("{\"type\": \"Rolling\", \"length\": \"720h\", \"timeZone\": \"UTC\"}")

@@ -1,111 +1,101 @@
 package dev.siaga.cli.imports;
 
+import dev.siaga.cli.imports.Expression.Binary;
+import dev.siaga.cli.imports.Expression.Call;
+import dev.siaga.cli.imports.Expression.Range;
+import dev.siaga.cli.imports.Expression.Scalar;
+import dev.siaga.cli.imports.Expression.Selector;
+import dev.siaga.rules.slo.Indicator;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /**
  * The counter behind a query. Others ask for a rate or an increase over a window, already summed; Siaga sums and takes windows itself, and wants to know
  * only which series are counted.
  */
 final class Counter {
-    private static final Pattern SELECTOR =
-            Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]*\\s*(\\{.*})?|\\{.*}", Pattern.DOTALL);
-    private static final Pattern TEMPLATE = Pattern.compile("\\{\\{\\s*\\.window\\s*}}");
-    private static final Pattern SUM = Pattern.compile("sum\\s*((by|without)\\s*\\([^)]*\\)\\s*)?\\(");
-    private static final Pattern RATE = Pattern.compile("(rate|increase|irate)\\s*\\(");
-    private static final Pattern RANGE = Pattern.compile("\\s*\\[[^\\]]*]$");
-    private static final Pattern OR_ZERO =
-            Pattern.compile("\\s+or\\s+(on\\s*\\(\\s*\\)\\s*)?vector\\s*\\(\\s*0\\s*\\)$");
+    private static final Set<String> RATES = Set.of("rate", "irate", "increase");
 
     private Counter() {}
 
     /** Its selector; empty when the query counts anything else than the series of one selector. */
-    static Optional<String> of(String query) {
-        String text = bare(query);
-        Optional<String> summed = inside(SUM, text);
-        if (summed.isPresent()) {
-            return of(summed.get());
-        }
-        String series =
-                RANGE.matcher(inside(RATE, text).orElse(text)).replaceAll("").strip();
-        // Where Sloth puts the window into a name, as in errors:rate{{.window}}, the series are rates already.
-        boolean counter = !TEMPLATE.matcher(series).find();
-        return counter && SELECTOR.matcher(series).matches() && oneSelector(series)
-                ? Optional.of(series)
-                : Optional.empty();
+    static Optional<Selector> of(Expression query) {
+        return switch (unguarded(query)) {
+            case Call(String name, List<Expression> arguments, var _)
+            when name.equals("sum") && arguments.size() == 1 -> of(arguments.getFirst());
+            case Call(String name, List<Expression> arguments, var _)
+            when RATES.contains(name) && arguments.size() == 1 -> selector(arguments.getFirst());
+            case Expression other -> selector(other);
+        };
     }
 
-    /** Whether it asks for a rate or an increase, so that what it reads is a counter whatever it answers. */
-    static boolean rated(String query) {
-        return RATE.matcher(query).find();
+    /** The same for all events, where {@code or vector(1)} only prevents a division by zero. */
+    static Optional<Selector> ofTotal(Expression query) {
+        return query instanceof Binary or && or.operator().equals("or") && isConstant(or.right(), 1)
+                ? of(or.left())
+                : of(query);
     }
 
     /** The selector of what is taken away from the whole, as in {@code all - good}. */
-    static Optional<String> takenFrom(String whole, String query) {
-        String text = bare(query);
-        int minus = topLevel(text, '-');
-        return minus > 0 && of(text.substring(0, minus)).equals(Optional.of(whole))
-                ? of(text.substring(minus + 1))
+    static Optional<Selector> takenFrom(Selector whole, Expression query) {
+        return switch (unguarded(query)) {
+            case Call(String name, List<Expression> arguments, var _)
+            when name.equals("sum") && arguments.size() == 1 -> takenFrom(whole, arguments.getFirst());
+            case Binary minus
+            when minus.operator().equals("-")
+                    && of(minus.left()).filter(whole::sameAs).isPresent() -> of(minus.right());
+            default -> Optional.empty();
+        };
+    }
+
+    /** Whether it asks for a rate or an increase, so that what it reads is a counter. */
+    static boolean rated(Expression query) {
+        return query.nodes().anyMatch(node -> node instanceof Call call && RATES.contains(call.name()));
+    }
+
+    /** The grouping of its result, such as {@code by (host)}. An aggregation around it that has none removes it. */
+    static Optional<String> grouping(Expression query) {
+        if (query instanceof Call call
+                && (call.grouping().isPresent() || call.name().equals("sum"))) {
+            return call.grouping();
+        }
+        return query.children().stream()
+                .flatMap(child -> grouping(child).stream())
+                .findFirst();
+    }
+
+    /** Where Sloth puts the window into a name, as in errors:rate{{.window}}, the series are rates already. */
+    private static Optional<Selector> selector(Expression query) {
+        Expression series = query instanceof Range range && !range.range().contains(":") ? range.operand() : query;
+        return series instanceof Selector selector && !selector.metric().contains(Indicator.Queries.WINDOW)
+                ? Optional.of(selector)
                 : Optional.empty();
     }
 
-    /** Without what stands around it for its own sake: parentheses, and a zero where nothing is. */
-    private static String bare(String query) {
-        String text = OR_ZERO.matcher(query.strip()).replaceAll("").strip();
-        while (text.startsWith("(") && closing(text, 0) == text.length() - 1) {
-            text = text.substring(1, text.length() - 1).strip();
-        }
-        return text;
+    /** Without the guards against missing and negative values. Siaga treats both by itself. */
+    private static Expression unguarded(Expression query) {
+        return switch (query) {
+            case Binary or when or.operator().equals("or") && isZero(or.right()) -> unguarded(or.left());
+            case Binary filter
+            when Set.of(">", ">=").contains(filter.operator()) && !filter.bool() && isConstant(filter.right(), 0) ->
+                unguarded(filter.left());
+            case Call(String name, List<Expression> arguments, var _)
+            when name.equals("clamp_min") && arguments.size() == 2 && isConstant(arguments.getLast(), 0) ->
+                unguarded(arguments.getFirst());
+            default -> query;
+        };
     }
 
-    private static Optional<String> inside(Pattern function, String text) {
-        Matcher begun = function.matcher(text);
-        return begun.lookingAt() && closing(text, begun.end() - 1) == text.length() - 1
-                ? Optional.of(text.substring(begun.end(), text.length() - 1).strip())
-                : Optional.empty();
+    private static boolean isZero(Expression query) {
+        return isConstant(query, 0)
+                || query instanceof Binary product
+                        && product.operator().equals("*")
+                        && product.children().stream().anyMatch(Counter::isZero);
     }
 
-    private static boolean oneSelector(String series) {
-        int brace = series.indexOf('{');
-        return brace < 0 || closing(series, brace) == series.length() - 1;
-    }
-
-    /** Where the bracket ends that begins there; -1 when it doesn't. */
-    private static int closing(String text, int from) {
-        int depth = 0;
-        char quote = 0;
-        for (int i = from; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (quote != 0) {
-                if (c == '\\') {
-                    i++;
-                } else if (c == quote) {
-                    quote = 0;
-                }
-            } else if (c == '"' || c == '\'' || c == '`') {
-                quote = c;
-            } else if ("([{".indexOf(c) >= 0) {
-                depth++;
-            } else if (")]}".indexOf(c) >= 0 && --depth == 0) {
-                return i;
-            }
-        }
-        return -1;
-    }
-
-    /** Where a sign stands that no bracket encloses. */
-    private static int topLevel(String text, char sign) {
-        for (int i = 0; i < text.length(); i++) {
-            if ("([{".indexOf(text.charAt(i)) >= 0) {
-                i = closing(text, i);
-                if (i < 0) {
-                    return -1;
-                }
-            } else if (text.charAt(i) == sign) {
-                return i;
-            }
-        }
-        return -1;
+    private static boolean isConstant(Expression query, double value) {
+        return query.equals(new Scalar(value))
+                || query.equals(new Call("vector", List.of(new Scalar(value)), Optional.empty()));
     }
 }

@@ -30,7 +30,12 @@ public record ImportedLevels(List<Map<String, Object>> manifests, List<String> l
 
         /** Of two with one name, kubectl would apply the second over the first. */
         void level(LevelDraft draft) {
-            if (names.add(draft.identity())) {
+            draft.droppedLabels()
+                    .forEach(label -> lost(
+                            draft.origin() + " metadata.labels." + label, "Kubernetes doesn't accept it as a label"));
+            if (draft.refusal().isPresent()) {
+                refused(draft.origin(), draft.refusal().get());
+            } else if (names.add(draft.identity())) {
                 manifests.add(draft.manifest());
             } else {
                 refused(
@@ -50,6 +55,12 @@ public record ImportedLevels(List<Map<String, Object>> manifests, List<String> l
                         part.path(name),
                         "who is called follows from the severity: name them in the ConfigMap siaga-notifications; the usual tiers hold");
             }
+        }
+
+        void disabled(String path) {
+            lost(
+                    path,
+                    "this alert was disabled, but the usual tiers open incidents and call people: to prevent that, write tiers with severity: Report");
         }
 
         /** A whole service level that can't be one of Siaga's. */
@@ -85,7 +96,8 @@ public record ImportedLevels(List<Map<String, Object>> manifests, List<String> l
         documents.stream()
                 .flatMap(document -> document.leftovers().stream())
                 .forEach(path -> harvest.lost(path, "has no counterpart"));
-        return new ImportedLevels(List.copyOf(harvest.manifests), List.copyOf(harvest.lost), harvest.complete);
+        return new ImportedLevels(
+                List.copyOf(harvest.manifests), harvest.lost.stream().distinct().toList(), harvest.complete);
     }
 
     private static List<Part> documents(String yaml) {

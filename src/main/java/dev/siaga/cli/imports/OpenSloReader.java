@@ -1,7 +1,12 @@
 package dev.siaga.cli.imports;
 
+import dev.siaga.cli.imports.Expression.Selector;
 import dev.siaga.cli.imports.ImportedLevels.Harvest;
 import java.math.BigDecimal;
+import java.time.DayOfWeek;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,22 +108,35 @@ final class OpenSloReader {
     }
 
     private boolean measured(Part ratio, LevelDraft draft) {
-        Optional<String> total = counter(ratio, "total");
-        Optional<String> good = counter(ratio, "good");
-        Optional<String> bad = counter(ratio, "bad");
-        if (total.isEmpty() || good.isEmpty() && bad.isEmpty()) {
+        Optional<Query> all = query(ratio, "total");
+        Optional<Query> good = query(ratio, "good");
+        Optional<Query> bad = query(ratio, "bad");
+        Optional<Query> some = good.or(() -> bad);
+        Optional<Selector> total = all.map(Query::tree).flatMap(Counter::ofTotal);
+        Optional<Selector> counter = some.map(Query::tree).flatMap(Counter::of);
+        Optional<Selector> opposite =
+                total.flatMap(whole -> some.flatMap(query -> Counter.takenFrom(whole, query.tree())));
+        Optional<Selector> counted = counter.or(() -> opposite);
+        if (total.isEmpty() || counted.isEmpty()) {
             ratio.has("raw");
             ratio.has("rawType");
             harvest.refused(
-                    ratio.path(total.isEmpty() ? "total" : "good"),
-                    "it isn't the sum of one counter's rate: write indicator.ratio by hand");
+                    some.filter(_ -> total.isPresent())
+                            .map(Query::path)
+                            .orElse(ratio.path(total.isEmpty() ? "total" : "good")),
+                    "it isn't the sum of one counter's rate: write indicator.queries by hand");
             return false;
         }
-        good.ifPresentOrElse(g -> draft.good(g, total.get()), () -> draft.bad(bad.get(), total.get()));
+        if (good.isPresent() == counter.isPresent()) {
+            draft.good(counted.get(), total.get());
+        } else {
+            draft.bad(counted.get(), total.get());
+        }
+        Query.reportGrouping(harvest, some.get(), all.get());
         return true;
     }
 
-    private Optional<String> counter(Part ratio, String name) {
+    private Optional<Query> query(Part ratio, String name) {
         boolean gauge = ratio.text("counter").filter("false"::equals).isPresent();
         return ratio.part(name).flatMap(metric -> metric.part("metricSource")).flatMap(source -> {
             source.text("metricSourceRef");
@@ -127,13 +145,14 @@ final class OpenSloReader {
                     .ifPresent(type -> harvest.lost(
                             source.path("type"),
                             "Siaga asks a Prometheus, and not %s: check the query".formatted(type)));
-            Optional<String> query = source.part("spec").flatMap(spec -> spec.text("query", "promql"));
-            if (gauge && query.filter(text -> !Counter.rated(text)).isPresent()) {
+            Optional<Query> query = Query.read(
+                    ratio.path(name), source.part("spec").flatMap(spec -> spec.text("query", "promql")), harvest);
+            if (gauge && query.filter(read -> !Counter.rated(read.tree())).isPresent()) {
                 harvest.lost(
                         ratio.path(name),
                         "counter is false, but Siaga reads these series as a counter: name one in indicator.ratio");
             }
-            return query.flatMap(Counter::of);
+            return query;
         });
     }
 
@@ -147,8 +166,13 @@ final class OpenSloReader {
             String type = duration.filter("1M"::equals).isPresent()
                     ? "CalendarMonth"
                     : duration.filter(d -> d.equals("1w") || d.equals("7d")).isPresent() ? "CalendarWeek" : "";
-            calendar.get().text("startTime");
+            Optional<String> start = calendar.get().text("startTime");
             if (!type.isEmpty()) {
+                if (start.filter(time -> !isUsualStart(time, type)).isPresent()) {
+                    harvest.lost(
+                            calendar.get().path("startTime"),
+                            "Siaga's weeks begin on Monday and its months on the first day, at midnight: the budget resets at another time");
+                }
                 Map<String, Object> aligned = new LinkedHashMap<>();
                 aligned.put("type", type);
                 aligned.put("timeZone", zone);
@@ -161,8 +185,20 @@ final class OpenSloReader {
         return duration.flatMap(text -> Windows.rolling(
                         text.replace("1M", "30d").replace("1Q", "90d").replace("1Y", "365d")))
                 .orElseGet(() -> {
-                    harvest.lost(spec.path("timeWindow"), "no period such as 4w: 30 days are taken");
+                    harvest.lost(spec.path("timeWindow"), "no period from 1h to 1y, such as 4w: 30 days are taken");
                     return Map.of("length", "30d");
                 });
+    }
+
+    private static boolean isUsualStart(String time, String type) {
+        try {
+            LocalDateTime start = LocalDateTime.parse(time.replace(' ', 'T'));
+            return start.toLocalTime().equals(LocalTime.MIDNIGHT)
+                    && (type.equals("CalendarWeek")
+                            ? start.getDayOfWeek() == DayOfWeek.MONDAY
+                            : start.getDayOfMonth() == 1);
+        } catch (DateTimeParseException _) {
+            return false;
+        }
     }
 }

@@ -132,4 +132,19 @@ final class Part {
         read.add(name);
         return fields.get(name);
     }
+
+    /** Whether a nested field has this value. That doesn't count as reading it. */
+    boolean isAt(boolean expected, String... names) {
+        Object value = fields;
+        for (String name : names) {
+            value = value instanceof Map<?, ?> map ? map.get(name) : null;
+        }
+        return String.valueOf(expected).equalsIgnoreCase(String.valueOf(value));
+    }
+
+    /** Nothing in it is reported: its service level was refused as a whole. */
+    void skip() {
+        children.clear();
+        fields.keySet().forEach(name -> read.add(name.toString()));
+    }
 }

@@ -1,5 +1,7 @@
 package dev.siaga.cli.imports;
 
+import dev.siaga.api.v1alpha1.ServiceIndicator;
+import dev.siaga.cli.imports.Expression.Selector;
 import dev.siaga.cli.imports.ImportedLevels.Harvest;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -21,7 +23,7 @@ final class PyrraReader {
             spec.has("alerting");
             harvest.refused(
                     spec.path(objective.isEmpty() ? "target" : "window"),
-                    objective.isEmpty() ? "no percentage between 1 and 100" : "no period such as 4w");
+                    objective.isEmpty() ? "no percentage between 1 and 100" : "no period from 1h to 1y, such as 4w");
             return;
         }
         var draft = new LevelDraft(name, name, objective.get(), prometheus).over(window.get());
@@ -32,6 +34,9 @@ final class PyrraReader {
         });
         description.ifPresent(draft::described);
         harvest.alerting(spec, "alerting");
+        if (spec.isAt(true, "alerting", "disabled") || spec.isAt(false, "alerting", "burnrates")) {
+            harvest.disabled(spec.path("alerting"));
+        }
         if (spec.has("partial_response_strategy")) {
             harvest.lost(spec.path("partial_response_strategy"), "a partial answer is always unknown to Siaga");
         }
@@ -56,52 +61,50 @@ final class PyrraReader {
             if (found.isPresent()) {
                 Part counted = found.get();
                 if (counted.has("grouping")) {
-                    harvest.lost(
-                            counted.path("grouping"),
-                            "one ServiceSLO sums over all series: write one for each value, with a matcher for it");
+                    harvest.lost(counted.path("grouping"), Query.ONE_SUM);
                 }
-                return measured(kind, counted, draft);
+                return measured(kind, counted, draft, harvest);
             }
         }
         return false;
     }
 
-    private static boolean measured(String kind, Part counted, LevelDraft draft) {
-        Optional<String> total = metric(counted, "total");
+    private static boolean measured(String kind, Part counted, LevelDraft draft, Harvest harvest) {
+        Optional<Selector> total = metric(counted, "total", harvest);
         switch (kind) {
             case "ratio" -> {
-                Optional<String> errors = metric(counted, "errors");
+                Optional<Selector> errors = metric(counted, "errors", harvest);
                 errors.ifPresent(bad -> total.ifPresent(all -> draft.bad(bad, all)));
                 return errors.isPresent() && total.isPresent();
             }
             case "latency" -> {
-                Optional<String> success = metric(counted, "success");
+                Optional<Selector> success = metric(counted, "success", harvest);
                 success.ifPresent(good -> total.ifPresent(all -> draft.good(good, all)));
                 return success.isPresent() && total.isPresent();
             }
             case "latencyNative" -> {
-                Optional<String> latency = counted.text("latency");
-                latency.ifPresent(threshold -> total.ifPresent(all -> {
-                    int brace = all.indexOf('{');
-                    draft.latency(
-                            brace < 0 ? all : all.substring(0, brace).strip(),
-                            brace < 0
-                                    ? ""
-                                    : all.substring(brace + 1, all.length() - 1).strip(),
-                            threshold,
-                            "Native");
-                }));
-                return latency.isPresent() && total.isPresent();
+                Optional<String> latency =
+                        counted.text("latency").filter(text -> text.matches(ServiceIndicator.THRESHOLD));
+                Optional<Selector> histogram = total.filter(all -> !all.metric().isEmpty());
+                latency.ifPresent(threshold -> histogram.ifPresent(
+                        all -> draft.latency(all.metric(), all.matcherList(), threshold, "Native")));
+                return latency.isPresent() && histogram.isPresent();
             }
             default -> {
-                Optional<String> gauge = counted.text("metric").flatMap(Counter::of);
-                gauge.ifPresent(draft::probe);
+                Optional<Selector> gauge = selector(counted, harvest);
+                gauge.map(Selector::toString).ifPresent(draft::probe);
                 return gauge.isPresent();
             }
         }
     }
 
-    private static Optional<String> metric(Part counted, String name) {
-        return counted.part(name).flatMap(query -> query.text("metric")).flatMap(Counter::of);
+    private static Optional<Selector> metric(Part counted, String name, Harvest harvest) {
+        return counted.part(name).flatMap(query -> selector(query, harvest));
+    }
+
+    private static Optional<Selector> selector(Part part, Harvest harvest) {
+        return Query.read(part.path("metric"), part.text("metric"), harvest)
+                .map(Query::tree)
+                .flatMap(Counter::of);
     }
 }

@@ -13,6 +13,7 @@ final class Windows {
     private static final Pattern PART = Pattern.compile("([0-9]+)([ywdhm])");
     private static final int MINUTES = 60;
     private static final int DAY = 24 * MINUTES;
+    private static final int LONGEST = 366 * DAY;
     private static final Map<String, Integer> UNITS =
             Map.of("y", 365 * DAY, "w", 7 * DAY, "d", DAY, "h", MINUTES, "m", 1);
 
@@ -24,6 +25,9 @@ final class Windows {
         }
         long minutes =
                 PART.matcher(period).results().mapToLong(Windows::minutes).sum();
+        if (minutes < MINUTES || minutes > LONGEST) {
+            return Optional.empty();
+        }
         return Optional.of(Map.of(
                 "length", minutes % DAY == 0 ? minutes / DAY + "d" : DurationText.of(Duration.ofMinutes(minutes))));
     }

@@ -12,10 +12,6 @@ public record Counts(double bad, double total) {
         }
     }
 
-    public static Counts ofGood(double good, double total) {
-        return new Counts(Math.max(0, total - good), total);
-    }
-
     public boolean traffic() {
         return total > 0;
     }

@@ -9,6 +9,15 @@ public sealed interface Indicator {
 
     record GoodOfTotal(String good, String total) implements Indicator {}
 
+    /**
+     * Two queries of the user, each with {@link #WINDOW} where the length of the window goes.
+     *
+     * @param perSecond whether they give events per second, and not the events of the window
+     */
+    record Queries(String bad, String total, boolean perSecond) implements Indicator {
+        public static final String WINDOW = "{{.window}}";
+    }
+
     /** A gauge that is 1 when all is well and 0 otherwise; each sample is an event. */
     record Probe(String selector) implements Indicator {}
 

@@ -283,8 +283,23 @@ class PrometheusClientTest {
         }
     }
 
+    @Test
+    void another_namespaces_tenant_is_not_asked_for() {
+        var shop = new PrometheusAccess(
+                List.of(NOBODY), Optional.empty(), Optional.empty(), Map.of("X-Scope-OrgID", "orders"), "shop");
+
+        QueryAnswer answer = new PrometheusClient(new Hasty(), reach).query(shop, "up", TIME);
+
+        assertTrue(assertInstanceOf(Unreachable.class, answer).reason().contains("may not use the tenant 'orders'"));
+    }
+
     /** Waits for a second. */
     private static final class Hasty implements PrometheusSettings {
+        @Override
+        public Optional<List<String>> tenants() {
+            return Optional.of(List.of("orders=orders"));
+        }
+
         @Override
         public Duration connectTimeout() {
             return Duration.ofSeconds(1);

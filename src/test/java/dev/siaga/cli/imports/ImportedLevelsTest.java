@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +50,7 @@ class ImportedLevelsTest {
                 List.of(
                         "orders-api labels: labels of rules have no counterpart: Siaga's metrics carry the names of the namespace and of the ServiceSLO",
                         "orders-api slos[0].alerting: " + CALLED,
-                        "orders-api slos[2].sli: not imported: Siaga counts events, and there are no sli.events; a ratio or a plugin's can't be summed over cities"),
+                        "orders-api slos[2].sli.raw.error_ratio_query: not imported: it must read raw series over [{{.window}}], because Siaga asks for windows of any length"),
                 imported.lost());
         assertFalse(imported.complete());
     }
@@ -152,6 +151,44 @@ class ImportedLevelsTest {
         assertEquals(complete, imported.complete());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1w, 2020-01-04 12:00:00, 1",
+        "1w, 2020-01-06 00:00:00, 0",
+        "1M, 2020-01-06 00:00:00, 1",
+        "1M, 2020-01-01 00:00:00, 0"
+    })
+    void a_calendar_that_begins_at_another_time_is_reported(String duration, String start, int lines) {
+        String window = "duration: %s, calendar: {startTime: \"%s\"}".formatted(duration, start);
+
+        List<String> lost = ImportedLevels.of(openSlo("a", "0.9").replace("duration: 28d", window), "http://p")
+                .lost();
+
+        assertEquals(lines, lost.size(), lost::toString);
+        assertTrue(lost.stream().allMatch(line -> line.contains("calendar.startTime")), lost::toString);
+    }
+
+    @Test
+    void pyrras_last_bucket_is_the_total_of_a_latency_and_its_disabled_alerts_are_reported() {
+        ImportedLevels imported = ImportedLevels.of("""
+                apiVersion: pyrra.dev/v1alpha1
+                metadata: {name: fast-enough}
+                spec:
+                  target: "99"
+                  window: 4w
+                  alerting: {disabled: true}
+                  indicator:
+                    latency:
+                      success: {metric: 'took_seconds_bucket{le="1", job="a", code="200"}'}
+                      total: {metric: 'took_seconds_bucket{code="200",job="a",le="+Inf"}'}
+                """, "http://p");
+
+        assertEquals(
+                new ServiceIndicator.Latency("took_seconds", "job=\"a\",code=\"200\"", "1s", "Classic", null),
+                levels(imported).getFirst().getSpec().indicator().latency());
+        assertTrue(imported.lost().getLast().contains("was disabled"), imported.lost()::toString);
+    }
+
     private static String openSlo(String name, String target) {
         return """
                 apiVersion: openslo/v1
@@ -168,26 +205,6 @@ class ImportedLevelsTest {
     @ValueSource(strings = {"", "{}", "- a", "apiVersion: v1\nkind: Service", "apiVersion: openslo/v1alpha\nkind: SLO"})
     void whatever_defines_no_service_level_is_refused(String text) {
         assertThrows(IllegalArgumentException.class, () -> ImportedLevels.of(text, "http://prometheus:9090"));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "sum(rate(a_total[5m]))                             | a_total",
-                "sum by (job) (increase(a_total{b=\"}\"}[1h]))      | a_total{b=\"}\"}",
-                "(sum(a_total{b=\"1\"})) or on() vector(0)          | a_total{b=\"1\"}",
-                "{__name__=\"a_total\"}                             | {__name__=\"a_total\"}",
-                "sum(rate(a_total[5m])) + sum(rate(b_total[5m]))    | ",
-                "sum(rate(a_total[5m])) / 2                         | ",
-                "a_total{b=\"1\"} unless c_total{b=\"1\"}           | ",
-                "sum(job:errors:rate{{.window}})                    | ",
-                "sum(rate(a_total[{{.window}}]))                    | a_total",
-                "histogram_quantile(0.9, a)                         | ",
-                "sum(rate(a_total[5m])                              | "
-            })
-    void the_counter_behind_a_query_is_one_selector_or_none(String query, String selector) {
-        assertEquals(Optional.ofNullable(selector), Counter.of(query));
     }
 
     private static ImportedLevels imported(String name) throws IOException {
