@@ -7,6 +7,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.api.v1alpha1.ServiceSLOSpec;
+import dev.siaga.operator.ObjectNames;
 import dev.siaga.operator.Purpose;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -34,13 +35,15 @@ final class SecretPurposes {
         var purposes = new SecretPurposes(cluster);
         purposes.find();
         return purposes.uses.entrySet().stream()
-                .filter(use -> cluster.find(Secret.class, use.getKey())
+                .filter(use -> ObjectNames.valid(use.getKey()))
+                .flatMap(use -> cluster
+                        .find(Secret.class, use.getKey())
                         .filter(secret -> Purpose.said(secret).isEmpty())
-                        .isPresent())
-                .map(use -> Purpose.command(
-                        cluster.namespace(),
-                        use.getKey(),
-                        use.getValue().stream().map(Purpose::word).collect(Collectors.joining("."))))
+                        .map(secret -> Purpose.command(
+                                cluster.namespace(),
+                                secret.getMetadata().getName(),
+                                use.getValue().stream().map(Purpose::word).collect(Collectors.joining("."))))
+                        .stream())
                 .toList();
     }
 

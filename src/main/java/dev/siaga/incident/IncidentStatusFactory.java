@@ -166,7 +166,10 @@ public final class IncidentStatusFactory {
                         "NoNotifications",
                         "nobody is told: this namespace has no ConfigMap %s; config/samples/incident.yaml has one"
                                 .formatted(Notifications.CONFIG_MAP));
-            case Notifications.Usable _ -> notified(conditions, outbox);
+            case Notifications.Usable usable ->
+                usable.mistake()
+                        .map(why -> conditions.of("Notified", false, "InvalidNotifications", why))
+                        .orElseGet(() -> notified(conditions, outbox));
         };
     }
 

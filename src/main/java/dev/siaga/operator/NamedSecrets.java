@@ -67,6 +67,12 @@ public record NamedSecrets(KubernetesClient client, String namespace, Purpose pu
     }
 
     private Secret found(String name) {
+        if (!ObjectNames.valid(name)) {
+            throw new Unreadable(
+                    "'%s' is no name of a Secret: it may have only small letters, digits, hyphens and dots"
+                            .formatted(name),
+                    true);
+        }
         return Optional.ofNullable(
                         client.secrets().inNamespace(namespace).withName(name).get())
                 .orElseThrow(() -> new Unreadable(

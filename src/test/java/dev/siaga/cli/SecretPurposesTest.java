@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.ServiceSLO;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import java.io.ByteArrayInputStream;
@@ -59,5 +61,28 @@ class SecretPurposesTest {
                         "kubectl -n orders label --overwrite secret rest siaga.dev/for=patroni",
                         "kubectl -n orders label --overwrite secret token siaga.dev/for=prometheus.notifications"),
                 SecretPurposes.commands(new Cluster("jakarta", client, "orders")));
+    }
+
+    @Test
+    void a_tenants_text_is_never_part_of_a_command() {
+        client.resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName("slack")
+                        .withNamespace("shop")
+                        .endMetadata()
+                        .build())
+                .create();
+        client.resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withName("siaga-notifications")
+                        .withNamespace("shop")
+                        .endMetadata()
+                        .addToData(
+                                "notifications.yaml",
+                                "sinks: {chat: {slack: {urlSecret: {name: 'slack?$(id)', key: url}}}}")
+                        .build())
+                .create();
+
+        assertEquals(List.of(), SecretPurposes.commands(new Cluster("jakarta", client, "shop")));
     }
 }

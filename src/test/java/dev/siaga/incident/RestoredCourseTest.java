@@ -74,8 +74,8 @@ class RestoredCourseTest {
                         FactsMapping.Mapped.Usable.class,
                         FactsMapping.map(incident, Optional.empty(), _ -> Optional.empty()))
                 .facts();
-        ResumedCourse restored =
-                RestoredCourse.of(incident, facts, new Notifications.Usable(ROUTES, Set.of(), Set.of(), Map.of()));
+        ResumedCourse restored = RestoredCourse.of(
+                incident, facts, new Notifications.Usable(ROUTES, Set.of(), Set.of(), Map.of(), List.of()));
         var course =
                 IncidentDecider.run(facts, restored.course().orElseThrow(), now).course();
         Outbox outbox = Posting.post(ROUTES, facts, course, restored.outbox(), now);

@@ -53,6 +53,13 @@ final class Caught {
                 .toList();
     }
 
+    /** Whether one of its notices wasn't sent. */
+    static boolean lacks(Seen incident, List<Delivery> caught) {
+        return incident.notices().stream()
+                .anyMatch(notice -> !notice.state().equals("Delivered")
+                        && caught.stream().noneMatch(delivery -> has(delivery, notice.key())));
+    }
+
     /** What was sent since of how ready the estates of a namespace are. */
     static List<String> levels(String namespace, Instant since, List<Delivery> caught) {
         return caught.stream()
@@ -81,6 +88,14 @@ final class Caught {
                                 "/payload/custom_details/text",
                                 "/payload/custom_details/context");
             case "/slack" -> "Slack, " + fields(delivery, "/text");
+            case "/teams" ->
+                "Teams, "
+                        + fields(
+                                delivery,
+                                "/attachments/0/content/body/0/inlines/0/text",
+                                "/attachments/0/content/body/1/inlines/0/text",
+                                "/attachments/0/content/body/2/inlines/0/text");
+            case "/telegram/botcaught/sendMessage" -> "Telegram, " + fields(delivery, "/text");
             case "/cloudEvents" -> "CloudEvent, " + fields(delivery, "/type", "/data/title", "/data/text");
             case "/alertmanager/api/v2/alerts" ->
                 "Alertmanager, "

@@ -43,7 +43,8 @@ record MadeUpSecrets(String namespace, String purpose, Map<String, Map<String, S
             } else if (value.isTextual()) {
                 of(value.asText()).putAll(USUAL);
             } else if (value.path("name").isTextual() && value.path("key").isTextual()) {
-                of(value.path("name").asText()).put(value.path("key").asText(), TEXT);
+                of(value.path("name").asText())
+                        .put(value.path("key").asText(), field.getKey().equals("botTokenSecret") ? "1:" + TEXT : TEXT);
             }
         });
         if (tree.isArray()) {

@@ -35,7 +35,7 @@ final class Trial {
         client = city.city().client();
     }
 
-    /** How many objects were refused, or aren't valid. */
+    /** How many objects were refused, aren't valid, or have a notice that wasn't sent. */
     int wrong() {
         return wrong;
     }
@@ -131,6 +131,9 @@ final class Trial {
             LockSupport.parkNanos(EVERY.toNanos());
         }
         var caught = Caught.all();
+        wrong += (int) incidents.stream()
+                .filter(incident -> Caught.lacks(incident, caught))
+                .count();
         var told = Stream.concat(
                         incidents.stream().flatMap(incident -> Caught.words(incident, caught).stream()),
                         namespaces.stream().flatMap(each -> Caught.levels(each, begun, caught).stream()))

@@ -13,6 +13,8 @@ record Catcher(URI url, int mailPort) {
     Sink inPlaceOf(Sink sink) {
         return switch (sink) {
             case Sink.Slack _ -> new Sink.Slack(new Secret(at("slack").toString()), SinkAccess.OPEN);
+            case Sink.Teams _ -> new Sink.Teams(new Secret(at("teams").toString()), SinkAccess.OPEN);
+            case Sink.Telegram s -> new Sink.Telegram(at("telegram"), CAUGHT, s.chat(), s.topic(), SinkAccess.OPEN);
             case Sink.CloudEvents _ -> new Sink.CloudEvents(at("cloudEvents"), SinkAccess.OPEN);
             case Sink.Alertmanager _ -> new Sink.Alertmanager(at("alertmanager"), SinkAccess.OPEN);
             case Sink.PagerDuty _ -> new Sink.PagerDuty(at("pagerDuty"), CAUGHT, SinkAccess.OPEN, Optional.empty());

@@ -36,6 +36,10 @@ public class Couriers {
         return switch (sink) {
             case Sink.Slack s ->
                 (notice, key) -> webhook.json(s.url().text(), s.access(), key, SlackMessage.of(notice));
+            case Sink.Teams s ->
+                (notice, key) -> webhook.json(s.url().text(), s.access(), key, TeamsMessage.of(notice));
+            case Sink.Telegram s ->
+                (notice, key) -> webhook.json(TelegramMessage.url(s), s.access(), key, TelegramMessage.of(s, notice));
             case Sink.CloudEvents s ->
                 (notice, key) ->
                         webhook.cloudEvent(s.url().toString(), s.access(), key, Payloads.cloudEvent(notice, key));

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Where notices go, with whatever it takes to get in there. */
 public sealed interface Sink {
@@ -15,6 +16,17 @@ public sealed interface Sink {
 
     /** Whoever knows the address of such a webhook may write there: it is a secret itself. */
     record Slack(Secret url, SinkAccess access) implements Sink {}
+
+    /** The webhook of a workflow in Microsoft Teams. Its address is a secret too. */
+    record Teams(Secret url, SinkAccess access) implements Sink {}
+
+    /**
+     * A chat that a Telegram bot is a member of.
+     *
+     * @param url the root of the Bot API
+     * @param topic of a group that has topics
+     */
+    record Telegram(URI url, Secret token, String chat, OptionalLong topic, SinkAccess access) implements Sink {}
 
     /** CloudEvents 1.0 in structured JSON. */
     record CloudEvents(URI url, SinkAccess access) implements Sink {}

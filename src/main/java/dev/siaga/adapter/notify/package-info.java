@@ -1,2 +1,2 @@
-/** Takes notices of incidents to Slack-compatible webhooks, CloudEvents receivers, Alertmanager, PagerDuty and mail. Decides nothing. */
+/** Takes notices of incidents to Slack-compatible webhooks, Teams, Telegram, CloudEvents receivers, Alertmanager, PagerDuty and mail. Decides nothing. */
 package dev.siaga.adapter.notify;

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -21,7 +22,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Keeps what is on its way, each delivery on a thread of its own, so that a sink that hangs holds up nobody. What is on its way when the
- * operator ends is sent again after its restart, under the same key.
+ * operator ends is sent again after its restart, under the same key. Each key begins with its namespace and a slash, and a
+ * namespace has only {@link #AT_ONCE} deliveries at a time.
  */
 @Singleton
 class Deliveries {
@@ -29,6 +31,8 @@ class Deliveries {
     private static final Duration UNCLAIMED = Duration.ofMinutes(10);
 
     private static final long FORGOTTEN_TURNS = 20;
+    static final int AT_ONCE = 32;
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private record Journey(Future<Receipt> receipt, long begun) {}
 
@@ -36,6 +40,7 @@ class Deliveries {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Journey> underway = new ConcurrentHashMap<>();
     private final Map<String, Long> turns = new ConcurrentHashMap<>();
+    private final Map<String, Semaphore> namespaces = new ConcurrentHashMap<>();
 
     Deliveries(Couriers couriers) {
         this.couriers = couriers;
@@ -77,6 +82,24 @@ class Deliveries {
 
     /** Does it on the thread of whoever asks. */
     Receipt attempt(String key, Supplier<Sink> sink, Function<Courier, Receipt> task) {
+        Semaphore share = namespaces.computeIfAbsent(key.split("/", 2)[0], _ -> new Semaphore(AT_ONCE, true));
+        try {
+            if (!share.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                return new Receipt.Later(
+                        "%d other deliveries of this namespace are under way".formatted(AT_ONCE), Optional.empty());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Receipt.Later("interrupted", Optional.empty());
+        }
+        try {
+            return deliver(key, sink, task);
+        } finally {
+            share.release();
+        }
+    }
+
+    private Receipt deliver(String key, Supplier<Sink> sink, Function<Courier, Receipt> task) {
         try {
             Receipt receipt = task.apply(couriers.to(sink.get()));
             LOG.debugf("delivery=%s receipt=%s", key, receipt);

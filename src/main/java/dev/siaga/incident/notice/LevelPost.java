@@ -65,7 +65,7 @@ public class LevelPost {
     private Receipt send(LevelChange change, String sink, Notifications.Usable who) {
         String key = key(change, sink);
         return postman.attempt(
-                key,
+                change.namespace() + "/" + key,
                 who.sinks().get(sink),
                 courier -> courier.deliver(Notice.of(change, change.concerns(sink, who.routes())), key));
     }

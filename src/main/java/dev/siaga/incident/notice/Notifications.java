@@ -8,10 +8,13 @@ import dev.siaga.operator.NamedSecrets;
 import dev.siaga.operator.Purpose;
 import dev.siaga.operator.Refusal;
 import dev.siaga.rules.incident.RoutingTable;
+import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -28,8 +31,21 @@ public sealed interface Notifications {
      * @param answering the sinks that can be asked who took an incident on there
      * @param sinks by name; a sink is built, and its Secret read, when something is to be sent, so that a rotated one counts at once
      */
-    record Usable(RoutingTable routes, Set<String> forgetful, Set<String> answering, Map<String, Supplier<Sink>> sinks)
-            implements Notifications {}
+    record Usable(
+            RoutingTable routes,
+            Set<String> forgetful,
+            Set<String> answering,
+            Map<String, Supplier<Sink>> sinks,
+            List<String> mistakes)
+            implements Notifications {
+        /** What is wrong with some sinks or addresses. All others get their notices. */
+        public Optional<String> mistake() {
+            return mistakes.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Shortened.to(
+                            Unusable.LONGEST, "ConfigMap %s: %s".formatted(CONFIG_MAP, String.join("; ", mistakes))));
+        }
+    }
 
     /** The message names the field and the remedy. */
     record Unusable(String message) implements Notifications {

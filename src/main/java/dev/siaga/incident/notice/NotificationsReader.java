@@ -29,7 +29,8 @@ final class NotificationsReader {
         if (routes.isEmpty()) {
             throw new MalformedAnswer("routes is empty: name at least one route");
         }
-        return new Notifications.Usable(new RoutingTable(routes), sinks.forgetful(), sinks.answering(), sinks.byName());
+        return new Notifications.Usable(
+                new RoutingTable(routes), sinks.forgetful(), sinks.answering(), sinks.byName(), sinks.mistakes());
     }
 
     private static Route route(Fields route, Map<String, List<String>> sinks) {

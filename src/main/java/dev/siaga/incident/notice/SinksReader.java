@@ -11,12 +11,14 @@ import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.operator.NamedSecrets;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,14 +27,18 @@ import java.util.stream.Stream;
 final class SinksReader {
     private static final String PAGERDUTY = "https://events.pagerduty.com/v2/enqueue";
     private static final String PAGERDUTY_ANSWERS = "https://api.pagerduty.com";
-    private static final Set<String> TYPES = Set.of("slack", "cloudEvents", "alertmanager", "pagerDuty", "mail");
-    private static final int HIGHEST_PORT = 65_535;
+    private static final Set<String> TYPES =
+            Set.of("slack", "teams", "telegram", "cloudEvents", "alertmanager", "pagerDuty", "mail");
+    private static final String TELEGRAM = "https://api.telegram.org";
+    /** So that one namespace can't load the process that renews the permits of all. */
+    private static final int MOST_SINKS = 100;
 
     private final NamedSecrets secrets;
     private final Map<String, Supplier<Sink>> byName = new HashMap<>();
     private final Map<String, List<String>> parts = new HashMap<>();
     private final Set<String> forgetful = new HashSet<>();
     private final Set<String> answering = new HashSet<>();
+    private final List<String> mistakes = new ArrayList<>();
 
     private SinksReader(NamedSecrets secrets) {
         this.secrets = secrets;
@@ -47,19 +53,21 @@ final class SinksReader {
             Map<String, Supplier<Sink>> byName,
             Set<String> forgetful,
             Set<String> answering,
-            Map<String, List<String>> parts) {
+            Map<String, List<String>> parts,
+            List<String> mistakes) {
         Sinks {
             byName = Map.copyOf(byName);
             forgetful = Set.copyOf(forgetful);
             answering = Set.copyOf(answering);
             parts = Map.copyOf(parts);
+            mistakes = List.copyOf(mistakes);
         }
     }
 
     static Sinks read(Fields root, NamedSecrets secrets) {
         SinksReader reader = new SinksReader(secrets);
         root.object("sinks").ifPresent(all -> all.names().forEach(name -> reader.add(name, all)));
-        return new Sinks(reader.byName, reader.forgetful, reader.answering, reader.parts);
+        return new Sinks(reader.byName, reader.forgetful, reader.answering, reader.parts, reader.mistakes);
     }
 
     private void add(String name, Fields all) {
@@ -72,27 +80,34 @@ final class SinksReader {
         String type = sink.names().getFirst();
         String path = "sinks." + name + "." + type;
         Fields fields = sink.object(type).orElseThrow(() -> new MalformedAnswer("%s is empty".formatted(path)));
+        Map<String, Supplier<Sink>> read = type.equals("alertmanager")
+                ? alertmanagers(name, fields, path)
+                : Map.of(name, sink(type, fields, path));
+        if (byName.size() + read.size() > MOST_SINKS) {
+            mistakes.add("sinks.%s gets no notices: a namespace may have %d sinks, so remove some"
+                    .formatted(name, MOST_SINKS));
+            parts.put(name, List.of());
+            return;
+        }
+        byName.putAll(read);
+        parts.put(name, List.copyOf(read.keySet()));
         if (type.equals("alertmanager")) {
-            Map<String, Supplier<Sink>> cluster = alertmanagers(name, fields, path);
-            byName.putAll(cluster);
-            forgetful.addAll(cluster.keySet());
-            parts.put(name, List.copyOf(cluster.keySet()));
-        } else {
-            byName.put(name, sink(type, fields, path));
-            if (fields.has("apiTokenSecret")) {
-                answering.add(name);
-            }
-            parts.put(name, List.of(name));
+            forgetful.addAll(read.keySet());
+        }
+        if (fields.has("apiTokenSecret")) {
+            answering.add(name);
         }
     }
 
     private Supplier<Sink> sink(String type, Fields f, String path) {
         return switch (type) {
-            case "slack" -> {
+            case "slack", "teams" -> {
                 known(f, path, Set.of("urlSecret", "basicSecret", "caSecret"));
                 Supplier<Secret> url = secret(f, "urlSecret", path);
                 Supplier<SinkAccess> access = access(f, path, List.of());
-                yield () -> new Sink.Slack(url.get(), access.get());
+                yield () -> type.equals("slack")
+                        ? new Sink.Slack(url.get(), access.get())
+                        : new Sink.Teams(url.get(), access.get());
             }
             case "cloudEvents" -> {
                 known(f, path, Set.of("url", "tokenSecret", "basicSecret", "caSecret"));
@@ -117,7 +132,8 @@ final class SinksReader {
                         access.get(),
                         token.map(Supplier::get).map(secret -> new Sink.PagerDuty.Answers(api, secret)));
             }
-            default -> mail(f, path);
+            case "telegram" -> telegram(f, path);
+            default -> MailSinkReader.read(f, path, secrets, mistakes::add);
         };
     }
 
@@ -152,36 +168,29 @@ final class SinksReader {
         return url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + url.getPath();
     }
 
-    private Supplier<Sink> mail(Fields f, String path) {
-        known(f, path, Set.of("host", "port", "tls", "loginSecret", "caSecret", "from", "to"));
-        String host = required(f, "host", path);
-        long port = f.number("port").orElse(587);
-        if (port < 1 || port > HIGHEST_PORT) {
-            throw new MalformedAnswer("%s.port: %d is no port: write one from 1 to 65535".formatted(path, port));
+    private Supplier<Sink> telegram(Fields f, String path) {
+        known(f, path, Set.of("botTokenSecret", "chatId", "topicId", "url", "basicSecret", "caSecret"));
+        URI url = url(f.text("url").orElse(TELEGRAM), path + ".url");
+        Supplier<Secret> token = secret(f, "botTokenSecret", path);
+        String chat = required(f, "chatId", path);
+        if (!chat.matches("-?\\d{1,20}|@\\w{1,64}")) {
+            throw new MalformedAnswer(
+                    "%s.chatId: '%s' is no chat: write its number, such as -1001234567890, or the @name of a channel"
+                            .formatted(path, chat));
         }
-        String tls = f.text("tls").orElse("START");
-        if (!Set.of("START", "IMPLICIT", "NONE").contains(tls)) {
-            throw new MalformedAnswer(path + ".tls is none of START, IMPLICIT, NONE");
+        OptionalLong topic = f.number("topicId");
+        Supplier<SinkAccess> access = access(f, path, List.of(url));
+        return () -> new Sink.Telegram(url, botToken(token.get(), path), chat, topic, access.get());
+    }
+
+    /** It becomes part of an address. */
+    private static Secret botToken(Secret token, String path) {
+        if (!token.text().matches("\\d+:[\\w-]+")) {
+            throw new MalformedAnswer(
+                    path
+                            + ".botTokenSecret holds no token of a bot: it has digits, a colon and letters, without 'bot' in front");
         }
-        Optional<String> authority = f.text("caSecret");
-        if (authority.isPresent() && tls.equals("NONE")) {
-            throw new MalformedAnswer(path + ".caSecret is set but tls is NONE: write START or IMPLICIT, or remove it");
-        }
-        String from = required(f, "from", path);
-        List<String> to = f.texts("to").stream().distinct().toList();
-        if (to.isEmpty()) {
-            throw new MalformedAnswer(path + ".to is empty: name at least one address");
-        }
-        Optional<String> login = f.text("loginSecret");
-        return () -> new Sink.Mail(
-                host,
-                (int) port,
-                Sink.Mail.Tls.valueOf(tls),
-                login.map(name -> new Sink.Mail.Login(
-                        secrets.text(name, "username"), new Secret(secrets.text(name, "password")))),
-                authority.map(this::authority),
-                from,
-                to);
+        return token;
     }
 
     /** A token, or a name and a password; and whose certificates to trust. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class CatcherTest {
@@ -18,6 +19,8 @@ class CatcherTest {
         URI real = URI.create("https://sink.invalid/path");
         List<Sink> sinks = List.of(
                 new Sink.Slack(SECRET, ACCESS),
+                new Sink.Teams(SECRET, ACCESS),
+                new Sink.Telegram(real, SECRET, "1", OptionalLong.empty(), ACCESS),
                 new Sink.CloudEvents(real, ACCESS),
                 new Sink.Alertmanager(real, ACCESS),
                 new Sink.PagerDuty(real, SECRET, ACCESS, Optional.of(new Sink.PagerDuty.Answers(real, SECRET))));
@@ -28,6 +31,10 @@ class CatcherTest {
                     assertEquals("http://10.0.0.9:8082/slack", s.url().text());
                     assertEquals(SinkAccess.OPEN, s.access());
                 }
+                case Sink.Teams s ->
+                    assertEquals(new Sink.Teams(new Secret("http://10.0.0.9:8082/teams"), SinkAccess.OPEN), s);
+                case Sink.Telegram s ->
+                    assertEquals("http://10.0.0.9:8082/telegram/botcaught/sendMessage", TelegramMessage.url(s));
                 case Sink.CloudEvents s ->
                     assertEquals(
                             new Sink.CloudEvents(URI.create("http://10.0.0.9:8082/cloudEvents"), SinkAccess.OPEN), s);

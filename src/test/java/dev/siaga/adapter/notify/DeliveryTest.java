@@ -3,6 +3,8 @@ package dev.siaga.adapter.notify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -25,6 +27,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
 import jakarta.inject.Inject;
 import jakarta.mail.internet.MimeUtility;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -32,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -212,6 +216,31 @@ class DeliveryTest {
                 Optional.empty(),
                 "siaga@example.org",
                 to);
+    }
+
+    @Test
+    void teams_gets_a_card_and_telegram_a_message() throws IOException {
+        var teams = new Sink.Teams(new Secret(receiver.url() + "/workflow"), SinkAccess.OPEN);
+        var telegram =
+                new Sink.Telegram(receiver.url(), new Secret("12:ab"), "-100", OptionalLong.of(7), SinkAccess.OPEN);
+
+        assertEquals(new Receipt.Accepted(), deliver(teams));
+        assertEquals(new Receipt.Accepted(), deliver(telegram));
+
+        assertEquals(
+                List.of("/workflow", "/bot12:ab/sendMessage"),
+                receiver.taken().stream().map(Receiver.Request::path).toList());
+        JsonNode card = new ObjectMapper().readTree(receiver.taken().getFirst().body());
+        assertEquals(
+                "one in five fails",
+                card.at("/attachments/0/content/body/1/inlines/0/text").asText());
+        JsonNode message =
+                new ObjectMapper().readTree(receiver.taken().getLast().body());
+        assertEquals("-100", message.path("chat_id").asText());
+        assertEquals(7, message.path("message_thread_id").asInt());
+        assertEquals(
+                "one in five fails",
+                message.path("text").asText().lines().toList().get(1));
     }
 
     private Receipt deliver(Sink sink) {

@@ -90,7 +90,7 @@ class SlackMessageTest {
         texts(message).forEach(text -> assertTrue(text.length() <= 3000, "a text of " + text.length()));
     }
 
-    private static Notice notice(String text, List<String> runbooks) {
+    static Notice notice(String text, List<String> runbooks) {
         return new Notice(
                 new Notice.Identity("shop", "api-1", "5ca1ab1e"),
                 1,

@@ -124,7 +124,11 @@ class LevelLinesTest {
         await().atMost(SOON).until(() -> failures.get() > 0);
 
         settings = new Notifications.Usable(
-                new RoutingTable(List.of(TO_CHAT)), Set.of(), Set.of(), Map.of("chat", RIGHT, "pager", RIGHT));
+                new RoutingTable(List.of(TO_CHAT)),
+                Set.of(),
+                Set.of(),
+                Map.of("chat", RIGHT, "pager", RIGHT),
+                List.of());
 
         Patience.throughout(Duration.ofMillis(500), () -> assertFalse(heard.contains("pagerSiaga 1")));
     }
@@ -163,7 +167,7 @@ class LevelLinesTest {
     }
 
     private static Notifications pager(Supplier<Sink> pager) {
-        return new Notifications.Usable(ROUTES, Set.of(), Set.of(), Map.of("chat", RIGHT, "pager", pager));
+        return new Notifications.Usable(ROUTES, Set.of(), Set.of(), Map.of("chat", RIGHT, "pager", pager), List.of());
     }
 
     private static Supplier<Sink> at(String url) {

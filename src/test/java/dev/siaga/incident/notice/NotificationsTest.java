@@ -117,8 +117,8 @@ class NotificationsTest {
             value = {
                 "sinks: {} | routes is empty: name at least one route",
                 "routs: [] | routs is unknown: known are routes, sinks",
-                "sinks: {a: {fax: {}}} | sinks.a.fax is unknown: known are alertmanager, cloudEvents, mail, pagerDuty, slack",
-                "sinks: {a: {}} | sinks.a must be exactly one of alertmanager, cloudEvents, mail, pagerDuty, slack",
+                "sinks: {a: {fax: {}}} | sinks.a.fax is unknown: known are alertmanager, cloudEvents, mail, pagerDuty, slack, teams, telegram",
+                "sinks: {a: {}} | sinks.a must be exactly one of alertmanager, cloudEvents, mail, pagerDuty, slack, teams, telegram",
                 "sinks: {a: {slack: {}}} | sinks.a.slack.urlSecret is missing: name a Secret of this namespace, as {name: ..., key: ...}",
                 "sinks: {a: {slack: {url: x}}} | sinks.a.slack.url is unknown: known are basicSecret, caSecret, urlSecret",
                 "sinks: {a: {slack: {urlSecret: {name: x}}}} | sinks.a.slack.urlSecret.key is missing",

@@ -84,7 +84,8 @@ class OutboxSenderTest {
                 routes,
                 Set.of(),
                 Set.of(),
-                Map.of("chat", () -> new Sink.CloudEvents(URI.create("http://chat"), SinkAccess.OPEN)));
+                Map.of("chat", () -> new Sink.CloudEvents(URI.create("http://chat"), SinkAccess.OPEN)),
+                List.of());
     }
 
     static Incident incident() {

@@ -85,6 +85,20 @@ class TryIT {
         assertTrue(said.contains("line 4"), said);
     }
 
+    @Test
+    void a_mail_that_cannot_be_sent_fails_the_try() throws Exception {
+        String said = said("notifications-host.yaml", 2, """
+                sinks:
+                  team: {mail: {host: "smtp.example.org:587", from: siaga@example.org, to: [dewi@example.org]}}
+                  bot: {telegram: {botTokenSecret: {name: bot, key: token}, chatId: -100123}}
+                routes:
+                  - sinks: [team, bot]
+                """);
+
+        assertTrue(said.contains("to team: not sent: sinks.team.mail.host"), said);
+        assertTrue(said.contains("to bot: Telegram, [SEV2]"), said);
+    }
+
     private static String said(String name, int wrong, String text) throws Exception {
         Trial trial = new Trial(city);
         String said = trial.of(Files.writeString(folder.resolve(name), text));
