@@ -5,6 +5,7 @@ import dev.siaga.operator.DurationText;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -74,6 +75,22 @@ final class Connection {
         }
         Answer<R> only = here(cluster -> new Answer<>(cluster.context(), Optional.of(work.apply(cluster)), ""));
         return List.of(only);
+    }
+
+    /**
+     * Asks the contexts that the options name. Without such an option it asks those of the given ones that the kubeconfig
+     * has, and the current context only if it has none of them.
+     */
+    <R> List<Answer<R>> everywhereOr(Collection<String> candidates, Function<Cluster, R> work) {
+        List<String> known = named().isEmpty()
+                ? candidates.stream()
+                        .distinct()
+                        .filter(read().contexts()::contains)
+                        .toList()
+                : List.of();
+        return known.isEmpty()
+                ? everywhere(work)
+                : known.parallelStream().map(context -> answer(context, work)).toList();
     }
 
     /** The same where all must answer. */

@@ -89,17 +89,13 @@ final class FactFinder {
         var patroni = new PatroniObjects(cluster, local);
         var rights = new OperatorRights(cluster, operators);
         Known<List<Pod>> pods = known(patroni::members);
+        List<Pod> members = pods instanceof Known.Seen<List<Pod>>(List<Pod> seen) ? seen : List.of();
         return new Facts(
                 city,
                 usable.estate().timing(),
                 usable.estate().commits().synchronous(),
                 local.postgresSecret().isPresent(),
-                OwnerFacts.of(
-                        cluster,
-                        local,
-                        pods instanceof Known.Seen<List<Pod>>(List<Pod> seen) ? seen : List.of(),
-                        usable.estate().timing().patroni(),
-                        slots().values()),
+                OwnerFacts.of(cluster, local, members, usable.estate().timing().patroni(), slots().values()),
                 known(() -> operator(operators)),
                 known(rights::facts),
                 known(() -> new GuardSight(cluster)
@@ -128,7 +124,10 @@ final class FactFinder {
                                 .map(City::new))),
                 known(() -> WayFacts.loadBalancer(
                         cluster.all(Service.class),
-                        usable.estate().upstreams().get(new City(city)).host())));
+                        usable.estate().upstreams().get(new City(city)),
+                        members,
+                        local.scope())),
+                WayFacts.placeholders(usable.estate()));
     }
 
     static <T> Known<T> known(Supplier<T> question) {

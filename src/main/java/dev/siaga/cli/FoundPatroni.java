@@ -13,10 +13,17 @@ record FoundPatroni(
         String scopeLabel,
         Facts.Settings settings,
         boolean standby,
-        Optional<String> address,
+        Optional<PrimaryService.Address> address,
         Optional<String> credentialsSecret,
         Maker maker,
-        Known<Optional<OwnersResource>> resource) {
+        Known<Optional<OwnersResource>> resource,
+        Optional<String> secretTrouble) {
+    /** With the reason why the Secret that its CityCluster names can't be used as it is. */
+    FoundPatroni withSecretTrouble(Optional<String> trouble) {
+        return new FoundPatroni(
+                namespace, scope, scopeLabel, settings, standby, address, credentialsSecret, maker, resource, trouble);
+    }
+
     Timing.PatroniTiming timing() {
         return settings.timing();
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Write the manifests of an estate for the Patroni clusters that are there already.",
-            "Looks into each context that is named, one for each city; what it can't see is marked CHANGE-ME. It changes nothing in any cluster: read the manifests, then apply them in every city."
+            "Looks into the context of each city, or only into those that --context names; what it can't see is marked CHANGE-ME. It changes nothing in any cluster: read the manifests, then apply them in every city."
         })
 final class InitCommand extends ClusterCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ESTATE", description = "How the FailoverPolicy is to be called.")
@@ -54,13 +55,11 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
     public Integer call() {
         Map<String, String> contexts = contexts();
         List<Connection.Answer<FoundPatroni>> answers =
-                connection().everywhere(cluster -> PatroniSearch.in(cluster, scope));
+                connection().everywhereOr(contexts.values(), cluster -> PatroniSearch.in(cluster, scope));
         Map<String, FoundPatroni> found = new LinkedHashMap<>();
         List<String> notes = new ArrayList<>();
         contexts.forEach((city, context) -> answers.stream()
-                .filter(answer -> answer.context().equals(context)
-                        || answers.size() == 1
-                                && contexts.keySet().iterator().next().equals(city))
+                .filter(answer -> answer.context().equals(context))
                 .findFirst()
                 .ifPresentOrElse(
                         answer -> answer.result()
@@ -68,11 +67,13 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
                                         patroni -> found.put(city, patroni),
                                         () -> notes.add("%s: %s".formatted(city, answer.trouble()))),
                         () -> notes.add(
-                                "%s: no context for it was asked, so its CityCluster is a guess".formatted(city))));
-        if (found.isEmpty()) {
-            throw new Problem("no Patroni cluster was found that Siaga can work with: " + String.join("; ", notes));
-        }
-        write(InitManifests.of(estate, List.copyOf(contexts.keySet()), found, notes, operators));
+                                "%1$s: the context %2$s wasn't asked, so its CityCluster is a guess: name its context with --city %1$s=CONTEXT"
+                                        .formatted(city, context))));
+        FoundPatroni model = Stream.concat(found.values().stream(), Connection.results(answers).stream())
+                .findFirst()
+                .orElseThrow(() -> new Problem(
+                        "no Patroni cluster was found that Siaga can work with: " + String.join("; ", notes)));
+        write(InitManifests.of(estate, List.copyOf(contexts.keySet()), model, found, notes, operators));
         return 0;
     }
 

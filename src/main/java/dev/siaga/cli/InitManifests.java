@@ -20,26 +20,47 @@ final class InitManifests {
 
     private InitManifests() {}
 
+    /** @param any a cluster that was seen, whose values stand in for the cities that weren't */
     static String of(
-            String estate, List<String> cities, Map<String, FoundPatroni> found, List<String> notes, String operators) {
-        FoundPatroni any = found.values().iterator().next();
-        String primary = cities.stream()
-                .filter(city -> found.containsKey(city) && !found.get(city).standby())
-                .findFirst()
-                .orElse(cities.getFirst());
+            String estate,
+            List<String> cities,
+            FoundPatroni any,
+            Map<String, FoundPatroni> found,
+            List<String> notes,
+            String operators) {
+        List<FoundPatroni> seen = Stream.concat(Stream.of(any), found.values().stream())
+                .distinct()
+                .toList();
         return """
                 # Written by kubectl siaga init. Apply it alike in every city, once its Patroni is there; then kubectl siaga doctor.
                 %s%s%s%s""".formatted(
                         Stream.concat(notes.stream().map(Words::printable), InitOwners.notes(any.maker()).stream())
                                 .map(note -> "# " + note + "\n")
                                 .collect(Collectors.joining()),
-                        policy(estate, any.namespace(), cities, primary, slowest(found.values())),
+                        policy(estate, any.namespace(), cities, primary(cities, found), slowest(seen)),
                         cities.stream()
                                 .map(city -> cluster(city, cities, any, Optional.ofNullable(found.get(city))))
                                 .collect(Collectors.joining()),
                         rights(any.namespace(), operators)
-                                + grant(any.namespace(), found.values(), operators)
+                                + grant(any.namespace(), seen, operators)
                                 + ShippedGuards.manifest(any.namespace()));
+    }
+
+    private static String primary(List<String> cities, Map<String, FoundPatroni> found) {
+        List<String> primaries = cities.stream()
+                .filter(city -> found.containsKey(city) && !found.get(city).standby())
+                .toList();
+        return switch (primaries.size()) {
+            case 0 ->
+                cities.stream()
+                                .filter(city -> !found.containsKey(city))
+                                .findFirst()
+                                .orElse(cities.getFirst()) + " # CHANGE-ME: no city was seen to be primary";
+            case 1 -> primaries.getFirst();
+            default ->
+                "%s # CHANGE-ME: %s are all primary, and only one may be"
+                        .formatted(primaries.getFirst(), String.join(" and ", primaries));
+        };
     }
 
     private static String rights(String namespace, String operators) {
@@ -114,16 +135,26 @@ final class InitManifests {
     private static String cluster(String city, List<String> cities, FoundPatroni any, Optional<FoundPatroni> found) {
         FoundPatroni patroni = found.orElse(any);
         String others = cities.stream().filter(other -> !other.equals(city)).collect(Collectors.joining(", "));
+        String guess = found.isPresent() ? "" : " # CHANGE-ME: not seen in %s".formatted(city);
         String host = found.flatMap(FoundPatroni::address)
-                .map(address -> address + " # the load balancer in front of the primary")
-                .orElse("change-me.%s.example.org # CHANGE-ME: where the other cities reach this city's primary"
-                        .formatted(city));
+                .map(address -> address.host() + " # the load balancer in front of the primary\n    port: "
+                        + address.port()
+                                .map(String::valueOf)
+                                .orElse("5432 # CHANGE-ME: the load balancer's port for PostgreSQL"))
+                .orElse(
+                        "change-me.%s.example.org # CHANGE-ME: where the other cities reach this city's primary; add port if it isn't 5432"
+                                .formatted(city));
+        String doubt = found.flatMap(FoundPatroni::secretTrouble)
+                .map(why -> " # CHANGE-ME: " + why)
+                .orElse(guess);
         String secret = InitOwners.authority(patroni)
-                .map(name -> "\n    scheme: https\n    caSecret: %s".formatted(name))
-                .or(() -> patroni.credentialsSecret()
-                        .map(name -> "\n    credentialsSecret: %s # must have the keys username and password"
-                                .formatted(name)))
+                .map(name -> "\n    scheme: https\n    caSecret: " + name + doubt)
+                .or(() -> patroni.credentialsSecret().map(name -> "\n    credentialsSecret: " + name + doubt))
                 .orElse("\n    # credentialsSecret: CHANGE-ME if Patroni's REST interface asks for a password");
+        String elsewhere = patroni.namespace().equals(any.namespace())
+                ? ""
+                : "# CHANGE-ME: in %s, Patroni is in the namespace %s, but an estate has the same namespace in every city\n"
+                        .formatted(city, patroni.namespace());
         return """
                 ---
                 %sapiVersion: siaga.dev/v1alpha1
@@ -138,11 +169,13 @@ final class InitManifests {
                     slot: %s # each other city's Patroni keeps it while that city is primary
                   nearest: [%s] # in the order in which users are sent there
                 """.formatted(
-                        found.map(one -> InitOwners.missing(city, cities, one)).orElse(""),
+                        elsewhere
+                                + found.map(one -> InitOwners.missing(city, cities, one))
+                                        .orElse(""),
                         city,
                         any.namespace(),
-                        patroni.scope(),
-                        patroni.scopeLabel(),
+                        patroni.scope() + guess,
+                        patroni.scopeLabel() + guess,
                         secret,
                         host,
                         slot(city),

@@ -3,19 +3,18 @@ package dev.siaga.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.adapter.patroni.Maker;
-import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.city.PatroniStore;
+import dev.siaga.cli.doctor.Known;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,10 +22,6 @@ import java.util.stream.Stream;
 final class PatroniSearch {
     private static final String SUFFIX = "-config";
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** What a primary calls itself: the second before Patroni 4. */
-    private static final Set<String> PRIMARY = Set.of("primary", "master");
-
-    private static final String STANDBY_LEADER = "standby_leader";
 
     private PatroniSearch() {}
 
@@ -68,16 +63,39 @@ final class PatroniSearch {
         maker.refusal().ifPresent(why -> {
             throw new Problem("%s (context %s): %s".formatted(scope, cluster.context(), why));
         });
-        return new FoundPatroni(
+        var found = new FoundPatroni(
                 cluster.namespace(),
                 scope,
                 label,
                 PatroniObjects.settings(config),
                 standby(config),
-                address(cluster.all(Service.class), members, scope),
+                PrimaryService.address(cluster.all(Service.class), members, scope),
                 restSecret(members),
                 maker,
-                FactFinder.known(() -> OwnersResource.of(cluster, maker, scope)));
+                FactFinder.known(() -> OwnersResource.of(cluster, maker, scope)),
+                Optional.empty());
+        Optional<String> authority = InitOwners.authority(found);
+        return found.withSecretTrouble(
+                authority.isPresent()
+                        ? secretTrouble(cluster, authority.get(), List.of("ca.crt"))
+                        : found.credentialsSecret()
+                                .flatMap(name -> secretTrouble(cluster, name, List.of("username", "password"))));
+    }
+
+    private static Optional<String> secretTrouble(Cluster cluster, String name, List<String> keys) {
+        String needs = "it needs " + String.join(" and ", keys);
+        return switch (FactFinder.known(() -> cluster.find(Secret.class, name))) {
+            case Known.Hidden<Optional<Secret>> _ ->
+                Optional.of("init may not read this Secret, so check it: " + needs);
+            case Known.Seen<Optional<Secret>>(Optional<Secret> secret)
+            when secret.isEmpty() -> Optional.of("there is no such Secret: " + needs);
+            case Known.Seen<Optional<Secret>>(Optional<Secret> secret) ->
+                secret.map(Secret::getData)
+                                .filter(data -> data.keySet().containsAll(keys))
+                                .isPresent()
+                        ? Optional.empty()
+                        : Optional.of("this Secret lacks a key: " + needs);
+        };
     }
 
     private static Optional<HasMetadata> in(List<HasMetadata> kept, Class<? extends HasMetadata> kind, String name) {
@@ -116,57 +134,6 @@ final class PatroniSearch {
         } catch (JsonProcessingException _) {
             return false;
         }
-    }
-
-    /** Where others reach the primary: a load balancer in front of it. Of several the one that asks for most: the others may let in a second member. */
-    private static Optional<String> address(List<Service> services, List<Pod> members, String scope) {
-        return services.stream()
-                .filter(service -> "LoadBalancer".equals(service.getSpec().getType()))
-                .filter(service -> leadsToThePrimary(service, members, scope))
-                .sorted(Comparator.comparingInt(service -> -selector(service).size()))
-                .flatMap(service -> Optional.ofNullable(service.getStatus().getLoadBalancer()).stream())
-                .flatMap(balancer -> balancer.getIngress().stream())
-                .flatMap(ingress -> Stream.of(ingress.getIp(), ingress.getHostname()))
-                .filter(address -> address != null && !address.isEmpty())
-                .findFirst();
-    }
-
-    /**
-     * Whether a Service picks the member that leads and no other. Which one leads Patroni writes on each Pod; the label of the role, by which Services pick, has
-     * another name with every operator. A Service without a selector has the endpoints that Patroni itself writes under the scope's name.
-     */
-    private static boolean leadsToThePrimary(Service service, List<Pod> members, String scope) {
-        Map<String, String> selector = selector(service);
-        if (selector.isEmpty()) {
-            return service.getMetadata().getName().equals(scope);
-        }
-        List<Pod> picked = picked(members, selector);
-        return picked.isEmpty()
-                ? waitsForAPrimary(selector, members)
-                : picked.size() == 1
-                        && MemberRecord.role(picked.getFirst().getMetadata().getAnnotations())
-                                .filter(role -> PRIMARY.contains(role) || role.equals(STANDBY_LEADER))
-                                .isPresent();
-    }
-
-    /** In a city that stands by no member may have the label of a primary: the Service picks one as soon as there is one. */
-    private static boolean waitsForAPrimary(Map<String, String> selector, List<Pod> members) {
-        Map<String, String> others = selector.entrySet().stream()
-                .filter(label -> !PRIMARY.contains(label.getValue()))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        return others.size() < selector.size()
-                && !members.isEmpty()
-                && picked(members, others).size() == members.size();
-    }
-
-    private static List<Pod> picked(List<Pod> members, Map<String, String> selector) {
-        return members.stream()
-                .filter(member -> member.getMetadata().getLabels().entrySet().containsAll(selector.entrySet()))
-                .toList();
-    }
-
-    private static Map<String, String> selector(Service service) {
-        return Optional.ofNullable(service.getSpec().getSelector()).orElse(Map.of());
     }
 
     /** Patroni takes the credentials of its REST interface from a Secret; Siaga reads the keys username and password of it. */

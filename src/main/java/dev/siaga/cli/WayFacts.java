@@ -8,8 +8,10 @@ import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Receipts;
 import dev.siaga.rules.watch.Ways;
 import dev.siaga.rules.words.City;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The ways between the cities, as their operators have measured them and this city's API server tells it. */
 final class WayFacts {
@@ -64,19 +65,32 @@ final class WayFacts {
     }
 
     /** Empty if the address belongs to no Service of this namespace. */
-    static Optional<Facts.LoadBalancer> loadBalancer(List<Service> services, String address) {
+    static Optional<Facts.LoadBalancer> loadBalancer(
+            List<Service> services, Estate.Upstream own, List<Pod> members, String scope) {
+        String address = own.host();
         return services.stream()
-                .filter(service -> Stream.ofNullable(service.getStatus())
-                        .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
-                        .flatMap(balancer -> balancer.getIngress().stream())
-                        .anyMatch(ingress -> address.equals(ingress.getIp()) || address.equals(ingress.getHostname())))
-                .findFirst()
+                .filter(service -> PrimaryService.hosts(service).anyMatch(address::equals))
+                .max(Comparator.comparing(service -> listens(service, own.port())))
                 .map(service -> new Facts.LoadBalancer(
                         service.getMetadata().getName(),
                         service.getSpec().getLoadBalancerSourceRanges(),
                         PRIVATE.matcher(address).lookingAt()
                                 || service.getMetadata().getAnnotations().entrySet().stream()
-                                        .anyMatch(WayFacts::saysInternal)));
+                                        .anyMatch(WayFacts::saysInternal),
+                        PrimaryService.port(service).filter(_ -> !listens(service, own.port())),
+                        members.isEmpty() || PrimaryService.leadsToThePrimary(service, members, scope)));
+    }
+
+    private static boolean listens(Service service, int port) {
+        return service.getSpec().getPorts().stream().anyMatch(one -> one.getPort() == port);
+    }
+
+    /** The cities whose address is still the one that {@code init} writes when it sees none. */
+    static List<String> placeholders(Estate estate) {
+        return estate.cities().stream()
+                .filter(city -> estate.upstreams().get(city).host().startsWith("change-me."))
+                .map(City::name)
+                .toList();
     }
 
     /** Azure has the word in the key, AWS and Google in the value. */

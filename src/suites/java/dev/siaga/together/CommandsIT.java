@@ -10,6 +10,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.cli.DoctorIT",
             "dev.siaga.cli.ClocksIT",
             "dev.siaga.cli.CliIT",
+            "dev.siaga.cli.WrittenManifestsIT",
             "dev.siaga.cli.KubeconfigIT",
             "dev.siaga.cli.FenceIT",
             "dev.siaga.cli.SwitchoverCommandIT",

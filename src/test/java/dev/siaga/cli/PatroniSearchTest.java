@@ -101,7 +101,7 @@ class PatroniSearchTest {
 
         assertEquals(
                 Optional.of("10.0.0.3"),
-                PatroniSearch.in(cluster, Optional.empty()).address());
+                PatroniSearch.in(cluster, Optional.empty()).address().map(PrimaryService.Address::host));
     }
 
     @Test
@@ -114,7 +114,7 @@ class PatroniSearchTest {
 
         assertEquals(
                 Optional.of("10.0.0.3"),
-                PatroniSearch.in(cluster, Optional.empty()).address());
+                PatroniSearch.in(cluster, Optional.empty()).address().map(PrimaryService.Address::host));
     }
 
     @Test
@@ -125,7 +125,16 @@ class PatroniSearchTest {
 
         assertEquals(
                 Optional.of("10.0.0.3"),
-                PatroniSearch.in(cluster, Optional.empty()).address());
+                PatroniSearch.in(cluster, Optional.empty()).address().map(PrimaryService.Address::host));
+    }
+
+    @Test
+    void a_service_that_selects_no_role_is_not_taken_for_a_member_that_is_alone() {
+        member("orders-db-0", Map.of("cluster-name", "orders-db", "role", "primary"), "primary");
+        balancer("readers", Map.of("cluster-name", "orders-db"), "10.0.0.1");
+
+        assertEquals(
+                Optional.empty(), PatroniSearch.in(cluster, Optional.empty()).address());
     }
 
     @Test
@@ -135,7 +144,7 @@ class PatroniSearchTest {
 
         assertEquals(
                 Optional.of("10.0.0.3"),
-                PatroniSearch.in(cluster, Optional.empty()).address());
+                PatroniSearch.in(cluster, Optional.empty()).address().map(PrimaryService.Address::host));
     }
 
     @Test
@@ -144,7 +153,8 @@ class PatroniSearchTest {
         balancer("readers", Map.of("cluster-name", "orders-db", "role", "replica"), "10.0.0.2");
 
         assertEquals(
-                Optional.empty(), PatroniSearch.in(cluster, Optional.empty()).address());
+                Optional.empty(),
+                PatroniSearch.in(cluster, Optional.empty()).address().map(PrimaryService.Address::host));
     }
 
     @Test
@@ -170,7 +180,7 @@ class PatroniSearchTest {
                 .orElseThrow();
         assertEquals("postgresql orders-db", resource.name());
         assertEquals(45, resource.spec().at("/patroni/ttl").asInt());
-        assertEquals(Optional.of("10.0.0.3"), found.address());
+        assertEquals(Optional.of("10.0.0.3"), found.address().map(PrimaryService.Address::host));
     }
 
     @Test

@@ -178,6 +178,7 @@ class PlainPartsTest {
         String text = InitManifests.of(
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
+                seen,
                 Map.of("bandung", seen),
                 List.of("jakarta: not asked"),
                 "operators");
@@ -200,6 +201,7 @@ class PlainPartsTest {
         String text = InitManifests.of(
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
+                open,
                 Map.of("bandung", open),
                 List.of(),
                 "siaga-system");
@@ -214,6 +216,7 @@ class PlainPartsTest {
         String text = InitManifests.of(
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
+                zalando,
                 Map.of("jakarta", zalando),
                 List.of(),
                 "siaga-system");
@@ -230,7 +233,12 @@ class PlainPartsTest {
         var percona = found("{}", Optional.of("10.0.0.9"), Optional.empty(), Maker.PERCONA);
 
         String text = InitManifests.of(
-                "orders", List.of("jakarta", "bandung"), Map.of("jakarta", percona), List.of(), "siaga-system");
+                "orders",
+                List.of("jakarta", "bandung"),
+                percona,
+                Map.of("jakarta", percona),
+                List.of(),
+                "siaga-system");
 
         assertTrue(text.contains("\n    scheme: https\n    caSecret: orders-db-cluster-cert\n"), text);
         assertTrue(text.contains("resourceNames: [orders-db-cluster-cert]"), text);
@@ -251,12 +259,13 @@ class PlainPartsTest {
                 "cluster-name",
                 PatroniObjects.settings(config),
                 false,
-                address,
+                address.map(host -> new PrimaryService.Address(host, Optional.of(5432))),
                 secret,
                 maker,
                 Known.seen(
                         Optional.of(new OwnersResource("postgresql orders-db", JsonNodeFactory.instance.objectNode()))
-                                .filter(_ -> maker != Maker.NONE)));
+                                .filter(_ -> maker != Maker.NONE)),
+                Optional.empty());
     }
 
     @Test

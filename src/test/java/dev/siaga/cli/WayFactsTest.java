@@ -10,6 +10,7 @@ import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -70,14 +71,21 @@ class WayFactsTest {
     void a_load_balancer_is_internal_by_its_address_or_an_annotation(
             String address, String annotations, boolean internal) {
         Service service = Serialization.unmarshal(
-                "metadata: {name: stream, annotations: %s}\nspec: {}\nstatus: {loadBalancer: {ingress: [{ip: %s}]}}"
+                "metadata: {name: stream, annotations: %s}\nspec: {ports: [{port: 8008}, {port: 3000, targetPort: 5432}]}\nstatus: {loadBalancer: {ingress: [{ip: %s}]}}"
                         .formatted(annotations, address),
                 Service.class);
 
         assertEquals(
-                Optional.of(new Facts.LoadBalancer("stream", List.of(), internal)),
-                WayFacts.loadBalancer(List.of(service), address));
-        assertEquals(Optional.empty(), WayFacts.loadBalancer(List.of(service), "10.9.9.9"));
+                Optional.of(new Facts.LoadBalancer("stream", List.of(), internal, Optional.empty(), true)),
+                loadBalancer(service, address, 3000));
+        assertEquals(
+                Optional.of(3000),
+                loadBalancer(service, address, 5432).orElseThrow().otherPort());
+        assertEquals(Optional.empty(), loadBalancer(service, "10.9.9.9", 3000));
+    }
+
+    private static Optional<Facts.LoadBalancer> loadBalancer(Service service, String host, int port) {
+        return WayFacts.loadBalancer(List.of(service), new Estate.Upstream(host, port), List.of(), "orders-db");
     }
 
     private static Facts.Commits seenFrom(City self, List<CityCluster> cities) {

@@ -55,6 +55,7 @@ public final class Doctor {
                                         "clocks",
                                         skew -> clocks(skew, facts.timing().margin())),
                         facts.renewal().judged("quorum's latency", renewal -> renewal(renewal, facts)),
+                        WayChecks.placeholders(facts.placeholders()),
                         facts.commits().judged(WayChecks.CHECK, commits -> WayChecks.ways(commits, facts)),
                         facts.loadBalancer()
                                 .judged(
@@ -137,6 +138,11 @@ public final class Doctor {
                 "Replicating", "replication"));
         if (facts.commitsWait()) {
             asked.put("Synchronous", "commits that wait");
+        }
+        if (Optional.ofNullable(facts.conditions().get("ServicesScaled"))
+                .filter(scaled -> scaled.reason().equals("OwnedByKeda"))
+                .isPresent()) {
+            asked.put("ServicesScaled", "scaling");
         }
         if (facts.conditions().containsKey("DnsHealthy")) {
             asked.put("DnsHealthy", "DNS");

@@ -40,7 +40,8 @@ public record Facts(
         Known<Duration> skew,
         Known<Renewal> renewal,
         Known<Commits> commits,
-        Known<Optional<LoadBalancer>> loadBalancer) {
+        Known<Optional<LoadBalancer>> loadBalancer,
+        List<String> placeholders) {
 
     /**
      * The operator that made the Patroni cluster.
@@ -182,8 +183,11 @@ public record Facts(
      *
      * @param sources the networks that it admits; empty if it admits all
      * @param internal whether it has a known cloud's annotation for an internal load balancer, or a private address
+     * @param otherPort its port for PostgreSQL, if the CityCluster names one that it doesn't have
+     * @param leader whether it selects the member that leads and no other
      */
-    public record LoadBalancer(String name, List<String> sources, boolean internal) {}
+    public record LoadBalancer(
+            String name, List<String> sources, boolean internal, Optional<Integer> otherPort, boolean leader) {}
 
     boolean awaitsAdoption() {
         return guard instanceof Known.Seen<List<GuardPart>>(List<GuardPart> parts)

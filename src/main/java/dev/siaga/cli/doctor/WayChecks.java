@@ -45,13 +45,35 @@ final class WayChecks {
                         "let this city reach it: the source ranges of its load balancer, firewalls, network policies, streaming.host and port of that CityCluster");
     }
 
+    static List<Finding> placeholders(List<String> cities) {
+        return cities.stream()
+                .map(city -> Finding.fault(
+                        BALANCER,
+                        "streaming.host of %s is still the placeholder that init wrote".formatted(city),
+                        "write the address at which the other cities reach that city's primary"))
+                .toList();
+    }
+
     static Finding loadBalancer(Facts.LoadBalancer service) {
         String name = "the Service " + service.name();
+        if (service.otherPort().isPresent()) {
+            return Finding.fault(
+                    BALANCER,
+                    name + " doesn't listen on streaming.port: no other city can stream or write here",
+                    "set streaming.port of this CityCluster to "
+                            + service.otherPort().get());
+        }
         if (!service.sources().isEmpty() && service.sources().stream().allMatch(source -> source.startsWith("127."))) {
             return Finding.fault(
                     BALANCER,
                     name + " admits only 127.0.0.1: no other city can stream or write here",
                     "put the networks of all cities into its loadBalancerSourceRanges; with Zalando's operator, into spec.allowedSourceRanges");
+        }
+        if (!service.leader()) {
+            return Finding.advice(
+                    BALANCER,
+                    name + " may lead to a replica: it wasn't seen to select only the member that leads",
+                    "let it select the primary by Patroni's role label, or name another load balancer in streaming.host");
         }
         return service.internal()
                         || !service.sources().isEmpty() && !service.sources().contains("0.0.0.0/0")

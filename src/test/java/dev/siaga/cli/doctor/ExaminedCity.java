@@ -51,6 +51,7 @@ abstract class ExaminedCity {
     Facts.Commits commits = commits();
     Facts.Guards guards = new Facts.Guards(true, true, false, List.of(), List.of());
     Optional<Facts.LoadBalancer> loadBalancer = Optional.empty();
+    List<String> placeholders = List.of();
     boolean commitsWait;
     boolean logsIn = true;
     List<Facts> others = List.of();
@@ -88,7 +89,8 @@ abstract class ExaminedCity {
                 skew,
                 renewal,
                 Known.seen(commits),
-                Known.seen(loadBalancer));
+                Known.seen(loadBalancer),
+                placeholders);
     }
 
     static Facts.Commits commits(String... silent) {

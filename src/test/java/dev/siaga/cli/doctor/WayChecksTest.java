@@ -28,7 +28,7 @@ class WayChecksTest extends ExaminedCity {
     })
     void the_own_address_admits_the_cities_and_not_the_internet(String source, boolean internal, Verdict verdict) {
         loadBalancer = Optional.of(
-                new Facts.LoadBalancer("stream", Stream.ofNullable(source).toList(), internal));
+                new Facts.LoadBalancer("stream", Stream.ofNullable(source).toList(), internal, Optional.empty(), true));
 
         assertEquals(
                 List.of(verdict),
@@ -36,5 +36,27 @@ class WayChecksTest extends ExaminedCity {
                         .filter(finding -> finding.check().equals(WayChecks.BALANCER))
                         .map(Finding::verdict)
                         .toList());
+    }
+
+    @Test
+    void what_init_could_not_see_is_verified() {
+        placeholders = List.of("bandung");
+        loadBalancer = Optional.of(new Facts.LoadBalancer("stream", List.of(), true, Optional.of(3000), true));
+
+        assertEquals(
+                List.of(
+                        "write the address at which the other cities reach that city's primary",
+                        "set streaming.port of this CityCluster to 3000"),
+                examine().stream()
+                        .filter(finding -> finding.verdict() == Verdict.FAULT)
+                        .map(Finding::remedy)
+                        .toList());
+    }
+
+    @Test
+    void a_load_balancer_for_readers_is_no_streaming_address() {
+        loadBalancer = Optional.of(new Facts.LoadBalancer("stream", List.of(), true, Optional.empty(), false));
+
+        assertEquals(List.of(WayChecks.BALANCER), advised());
     }
 }
