@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.estate.TrafficPlan.Scale;
+import dev.siaga.operator.ObjectNames;
 import dev.siaga.rules.traffic.FloorNote;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -98,7 +99,7 @@ class FloorNotes {
         Map<Scale, FloorNote> notes = new HashMap<>();
         Objects.requireNonNullElse(map.getData(), Map.<String, String>of()).forEach((key, value) -> {
             try {
-                Document read = JSON.readValue(value, Document.class);
+                Document read = checked(JSON.readValue(value, Document.class));
                 notes.put(
                         new Scale(
                                 Objects.requireNonNull(read.kind()),
@@ -111,13 +112,24 @@ class FloorNotes {
                                 read.set(),
                                 read.was(),
                                 Objects.requireNonNullElse(read.claims(), Map.of())));
-            } catch (JsonProcessingException | NullPointerException e) {
+            } catch (JsonProcessingException | NullPointerException | IllegalArgumentException e) {
                 LOG.warnf(
                         "configmap=%s/%s key=%s can't be read, so it is left alone: %s",
                         map.getMetadata().getNamespace(), NAME, key, e.getMessage());
             }
         });
         return new Book(Optional.of(map.getMetadata().getResourceVersion()), notes);
+    }
+
+    /** Whoever may edit the ConfigMap must not stop a workload through it. Siaga itself never notes a floor below one. */
+    private static Document checked(Document read) {
+        if (Math.min(read.found(), read.set()) < 1) {
+            throw new IllegalArgumentException("a floor must be at least 1");
+        }
+        if (!ObjectNames.valid(read.name())) {
+            throw new IllegalArgumentException("it names no workload");
+        }
+        return read;
     }
 
     private static String write(Scale scale, FloorNote note) {

@@ -53,6 +53,14 @@ final class RoomFinding {
                 : new Finding(Reason.SCALING, "%s: %d are ready".formatted(why, room.ready()));
     }
 
+    /** It is said at all times, so that nobody learns it during a failover. */
+    static Finding ownedByKeda(TrafficPlan.Service service, String scaledObject) {
+        return new Finding(
+                Reason.OWNED_BY_KEDA,
+                "KEDA owns the autoscaler of %s and undoes what Siaga sets: raise minReplicaCount of the ScaledObject %s to what a failover needs, and remove scale from the service"
+                        .formatted(service.name(), scaledObject));
+    }
+
     private static String from(RoomSight sight) {
         return sight.guests().isEmpty()
                 ? ""

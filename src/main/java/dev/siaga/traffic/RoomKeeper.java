@@ -18,6 +18,7 @@ import dev.siaga.operator.Turnstile;
 import dev.siaga.rules.traffic.Room;
 import dev.siaga.rules.traffic.RoomSight;
 import dev.siaga.rules.watch.Finding;
+import dev.siaga.traffic.ScaledObjects.Seen;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -46,7 +47,7 @@ public class RoomKeeper {
     private static final Duration AGAIN = Duration.ofSeconds(5);
     private static final String MAKING_ROOM = "making room for users";
 
-    private record Limit(int most, Instant at) {}
+    private record Limit(Seen seen, Instant at) {}
 
     private record Kept(EstateRoom room, EstateFloors floors, Map<Scale, Limit> limits) {}
 
@@ -153,11 +154,11 @@ public class RoomKeeper {
                                             objects.read(estate.key().namespace(), scale)
                                                     .orElseThrow(
                                                             () -> new Declined(
-                                                                    "there is none: correct scale of the service in spec.services"))
-                                                    .most(),
+                                                                    "there is none: correct scale of the service in spec.services")),
                                             now)));
         }
-        return Optional.ofNullable(mine.limits().get(scale)).map(Limit::most);
+        return Optional.ofNullable(mine.limits().get(scale))
+                .map(limit -> limit.seen().most());
     }
 
     private int ready(EstateRuntime estate, TrafficPlan.Service service) {
@@ -224,12 +225,20 @@ public class RoomKeeper {
 
     private List<Finding> findings(EstateKey key, Kept mine, Map<TrafficPlan.Service, RoomSight> sights) {
         List<Finding> all = new ArrayList<>();
-        sights.forEach((service, sight) -> all.add(RoomFinding.of(
-                service,
-                sight,
-                mine.floors().reset(service.scale().orElseThrow()),
-                pods.of(new PodSelection(key.namespace(), service.main().labels()))
-                        .flatMap(RoomFinding::homeless))));
+        sights.forEach((service, sight) -> {
+            Scale scale = service.scale().orElseThrow();
+            mine.limits()
+                    .get(scale)
+                    .seen()
+                    .kedaOwner()
+                    .ifPresent(owner -> all.add(RoomFinding.ownedByKeda(service, owner)));
+            all.add(RoomFinding.of(
+                    service,
+                    sight,
+                    mine.floors().reset(scale),
+                    pods.of(new PodSelection(key.namespace(), service.main().labels()))
+                            .flatMap(RoomFinding::homeless)));
+        });
         return all;
     }
 }

@@ -43,6 +43,12 @@ class ScaledObjects {
         boolean off() {
             return floor == 0;
         }
+
+        /** The ScaledObject of KEDA that owns this autoscaler. KEDA undoes every change of it. */
+        Optional<String> kedaOwner() {
+            return Optional.ofNullable(object.getMetadata().getLabels())
+                    .map(labels -> labels.get("scaledobject.keda.sh/name"));
+        }
     }
 
     private final KubernetesClient client;

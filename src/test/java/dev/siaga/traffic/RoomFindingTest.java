@@ -29,6 +29,16 @@ class RoomFindingTest {
                     "HorizontalPodAutoscaler", Optional.empty(), "api", 200, OptionalInt.empty())));
 
     @Test
+    void keda_is_reported_while_nobody_comes() {
+        Finding worst = RoomFinding.worst(List.of(
+                        new Finding(Reason.ENOUGH_REPLICAS, "fine"), RoomFinding.ownedByKeda(API, "orders-api")))
+                .orElseThrow();
+
+        assertEquals(Reason.OWNED_BY_KEDA, worst.reason());
+        assertTrue(worst.message().contains("minReplicaCount of the ScaledObject orders-api"));
+    }
+
+    @Test
     void where_nobody_comes_all_is_well() {
         var alone =
                 new RoomSight(new Room(2, 12, 200), OptionalDouble.of(400), false, OptionalDouble.empty(), List.of());

@@ -41,6 +41,22 @@ class ScaledObjectsTest {
     }
 
     @Test
+    void an_autoscaler_of_keda_is_known_by_its_label() {
+        server.expect()
+                .get()
+                .withPath("/apis/autoscaling/v2/namespaces/orders/horizontalpodautoscalers/keda-hpa-api")
+                .andReturn(200, """
+                {"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "spec": {"maxReplicas": 12},
+                 "metadata": {"name": "keda-hpa-api", "labels": {"scaledobject.keda.sh/name": "api"}}}""")
+                .always();
+        var scale = new Scale("HorizontalPodAutoscaler", Optional.empty(), "keda-hpa-api", 200, OptionalInt.empty());
+
+        assertEquals(
+                Optional.of("api"),
+                new ScaledObjects(client).read("orders", scale).orElseThrow().kedaOwner());
+    }
+
+    @Test
     void what_is_not_there_is_nothing() {
         assertEquals(Optional.empty(), new ScaledObjects(client).read("orders", DEPLOYMENT));
     }
