@@ -26,6 +26,7 @@ public enum Because {
     ELSEWHERE(Light.ORANGE),
     UNKNOWN(Light.ORANGE),
     DEGRADED(Light.ORANGE),
+    ATRISK(Light.ORANGE),
     INCIDENTOPEN(Light.ORANGE),
     UNUSABLE(Light.ORANGE),
     BURNING(Light.ORANGE),

@@ -1,5 +1,6 @@
 package dev.siaga.rules.page;
 
+import dev.siaga.rules.words.SiagaLevel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,7 @@ public record EstateLine(
             all.add(Because.SEVEREINCIDENT);
         }
         if (level > WRITES_STOPPED) {
-            all.add(Because.DEGRADED);
+            all.add(level == SiagaLevel.SIAGA_2.number() ? Because.ATRISK : Because.DEGRADED);
         }
         if (incidents.stream().anyMatch(i -> !i.severe())) {
             all.add(Because.INCIDENTOPEN);

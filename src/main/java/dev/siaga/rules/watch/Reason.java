@@ -25,6 +25,7 @@ public enum Reason {
     TOO_FEW_REPLICAS("TooFewReplicas", Verdict.BAD),
     NO_NODE("NoNode", Verdict.BAD),
     FLOOR_RESET("FloorReset", Verdict.BAD),
+    OWNED_BY_KEDA("OwnedByKeda", Verdict.BAD),
     MEASURED("Measured", Verdict.GOOD),
     NOT_MEASURED("NotMeasured", Verdict.UNKNOWN);
 

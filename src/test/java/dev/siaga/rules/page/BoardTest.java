@@ -25,7 +25,7 @@ class BoardTest {
         return Stream.of(
                 arguments(0, List.of(), Optional.empty(), Light.GREEN, List.of()),
                 arguments(3, List.of(), Optional.empty(), Light.ORANGE, List.of(Because.DEGRADED)),
-                arguments(2, List.of(), Optional.empty(), Light.ORANGE, List.of(Because.DEGRADED)),
+                arguments(2, List.of(), Optional.empty(), Light.ORANGE, List.of(Because.ATRISK)),
                 arguments(1, List.of(), Optional.empty(), Light.RED, List.of(Because.WRITESSTOPPED)),
                 arguments(0, List.of("SEV3"), Optional.empty(), Light.ORANGE, List.of(Because.INCIDENTOPEN)),
                 arguments(0, List.of("SEV2"), Optional.empty(), Light.RED, List.of(Because.SEVEREINCIDENT)),
