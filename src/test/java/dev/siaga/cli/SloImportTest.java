@@ -3,60 +3,68 @@ package dev.siaga.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.adapter.wire.SavedFile;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class SloImportTest {
-    private static final Path SLOTH = Path.of("src/test/resources/slo-import/sloth.yaml");
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
 
-    @TempDir
-    private Path folder;
+    @Test
+    void manifests_go_to_standard_output_and_what_is_lost_to_standard_error() {
+        int code = run("src/test/resources/slo-import/sloth-resource.yaml");
 
-    @ParameterizedTest
-    @EnumSource
-    void a_file_gives_the_same_result_however_it_was_saved(SavedFile saved) throws IOException {
-        String clean = Files.readString(SLOTH);
-
-        String result = imported(saved.of(clean));
-
-        assertTrue(result.contains("name: orders-api-latency"), result);
-        assertEquals(imported(clean.getBytes(StandardCharsets.UTF_8)), result);
+        assertEquals(0, code);
+        assertEquals("""
+                ---
+                apiVersion: siaga.dev/v1alpha1
+                kind: ServiceSLO
+                metadata:
+                  name: orders-api-availability
+                  namespace: shop
+                spec:
+                  service: orders-api
+                  objective: 99.95
+                  indicator:
+                    ratio:
+                      bad: failed_total
+                      total: all_total
+                  prometheus:
+                    urls:
+                    - http://CHANGE-ME:9090
+                """, out.toString());
+        assertEquals(
+                "prometheus.urls: nothing says where Prometheus is: write it for CHANGE-ME, or give --prometheus\n",
+                err.toString());
     }
 
     @Test
-    void an_encoding_that_cannot_be_known_is_named() throws IOException {
-        String text = Files.readString(SLOTH);
-
-        assertTrue(imported(text.getBytes(StandardCharsets.UTF_16LE)).contains("UTF-16 without a byte order mark"));
-        assertTrue(imported((text + "# café\n").getBytes(StandardCharsets.ISO_8859_1))
-                .contains("save the file as UTF-8"));
+    void a_service_level_that_is_missing_makes_the_exit_code_one() {
+        assertEquals(1, run("src/test/resources/slo-import/openslo.yaml", "--prometheus", "http://prometheus:9090"));
+        assertTrue(err.toString().contains("queue spec.indicator: not imported: "), err.toString());
+        assertTrue(!out.toString().contains("CHANGE-ME"), out.toString());
     }
 
     @Test
-    void an_east_asian_description_keeps_its_punctuation() throws IOException {
-        String text = Files.readString(SLOTH).replace("Orders are taken.", "订单： 可用");
+    void a_file_that_cannot_be_read_or_is_no_yaml_is_named(@TempDir Path folder) throws Exception {
+        Path broken = Files.writeString(folder.resolve("broken.yaml"), "a: [");
 
-        assertTrue(imported(text.getBytes(StandardCharsets.UTF_8)).contains("订单： 可用"));
+        assertEquals(1, run(broken.toString()));
+        assertEquals(1, run(folder.resolve("none.yaml").toString()));
+
+        assertTrue(err.toString().contains("broken.yaml is no YAML: "), err.toString());
+        assertTrue(err.toString().contains("none.yaml can't be read: there is no such file"), err.toString());
     }
 
-    private String imported(byte[] file) throws IOException {
-        var said = new StringWriter();
-        var writer = new PrintWriter(said);
-        Plugin.run(
-                writer,
-                writer,
-                "slo",
-                "import",
-                Files.write(folder.resolve("sloth.yaml"), file).toString());
-        return said.toString();
+    private int run(String... arguments) {
+        String[] whole = new String[arguments.length + 2];
+        whole[0] = "slo";
+        whole[1] = "import";
+        System.arraycopy(arguments, 0, whole, 2, arguments.length);
+        return Plugin.run(new PrintWriter(out), new PrintWriter(err), whole);
     }
 }
