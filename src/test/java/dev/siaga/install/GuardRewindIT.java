@@ -72,6 +72,7 @@ class GuardRewindIT {
     void it_takes_pg_rewind_from_where_the_database_ran_last() {
         assertEquals(List.of("succeeds", "Done"), run("""
         forked ''; mkdir other; printf '#!/bin/sh\\necho Done >&2; exec %s/pg_rewind --version' "$bin" >other/pg_rewind; chmod +x other/pg_rewind
+        ln -s "$bin/pg_controldata" "$bin/psql" other
         sed -i "s|$bin|$home/other|" member/postmaster.opts; rm keep-wal.py
         rewind | sed '/NOT KEPT/d' | uniq; stop source; start member; sql 'table own' >/dev/null
         """));
