@@ -13,6 +13,7 @@ class LogEndIT {
             set -eu
             hook=$PWD/config/samples/complete/base/database/log-end.py
             bin=$0
+            PATH=$bin:$PATH # as in an image of PostgreSQL
             home=$(mktemp -d)
             trap 'kill -9 $(head -n 1 "$home/data/postmaster.pid" 2>/dev/null) 2>/dev/null || true; rm -rf "$home"' EXIT
             chown postgres "$home"
