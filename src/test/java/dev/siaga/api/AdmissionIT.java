@@ -162,8 +162,8 @@ class AdmissionIT {
                 createIn(newNamespace(Path.of("defaults")), load(file).getFirst());
 
         assertEquals(
-                "{cities=[jakarta, bandung, surabaya], coolDown=10m, databaseDownAfter=30s,  dryRun=false,"
-                        + " failback=Manual, fence={ stopMargin=2s, watchdogRequired=false},"
+                "{cities=[jakarta, bandung, surabaya], coolDown=10m, databaseDownAfter=30s, dryRun=false,"
+                        + " failback=Manual, fence={stopMargin=2s, watchdogRequired=false},"
                         + " lease={duration=15s, margin=2s, renewEvery=3s}, onReplicasLost=Wait, onRpoBreach=Hold,"
                         + " onServicesDown=ReadOnly,"
                         + " patroni={loopWait=10s, retryTimeout=10s, ttl=30s}, paused=false, placement={minAvailable=1, repair=Evict, topologyKey=kubernetes.io/hostname}, preferredPrimary=jakarta,"
