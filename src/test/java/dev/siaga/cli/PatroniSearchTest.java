@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,6 +182,45 @@ class PatroniSearchTest {
         assertEquals("postgresql orders-db", resource.name());
         assertEquals(45, resource.spec().at("/patroni/ttl").asInt());
         assertEquals(Optional.of("10.0.0.3"), found.address().map(PrimaryService.Address::host));
+    }
+
+    @Test
+    void with_its_own_certificate_crunchys_cluster_needs_a_secret_that_init_marks() {
+        var kind = new ResourceDefinitionContext.Builder()
+                .withGroup("postgres-operator.crunchydata.com")
+                .withVersion("v1beta1")
+                .withPlural("postgresclusters")
+                .withKind("PostgresCluster")
+                .withNamespaced(true)
+                .build();
+        client.genericKubernetesResources(kind)
+                .resource(Serialization.unmarshal("""
+                apiVersion: postgres-operator.crunchydata.com/v1beta1
+                kind: PostgresCluster
+                metadata: {name: shop, namespace: orders}
+                spec: {customTLSSecret: {name: shop-server-tls}}
+                """, GenericKubernetesResource.class))
+                .create();
+        Map<String, String> labels = Map.of(
+                "postgres-operator.crunchydata.com/cluster",
+                "shop",
+                "postgres-operator.crunchydata.com/patroni",
+                "shop-ha");
+        client.resource(new EndpointsBuilder()
+                        .withMetadata(meta("shop-ha-config", "config", "{}"))
+                        .editMetadata()
+                        .withLabels(labels)
+                        .endMetadata()
+                        .build())
+                .create();
+        member("shop-one-0", labels, "primary");
+
+        FoundPatroni found = PatroniSearch.in(cluster, Optional.of("shop-ha"));
+        String written = InitManifests.of(
+                "shop", List.of("jakarta"), found, Map.of("jakarta", found), List.of(), "siaga-system");
+
+        assertTrue(written.contains("caSecret: shop-patroni-ca # CHANGE-ME: there is no such Secret"), written);
+        assertTrue(written.contains("has a customTLSSecret"), written);
     }
 
     @Test
