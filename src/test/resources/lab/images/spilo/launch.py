@@ -144,9 +144,8 @@ def prepare():
     """A certificate of its own, as Spilo makes one, and what PostgreSQL's user can't read where it lies."""
     subprocess.run(
         ["openssl", "req", "-new", "-x509", "-nodes", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-subj", "/CN=spilo.lab"]
-        + ["-keyout", HOME + "/server.key", "-out", HOME + "/server.crt"],
+        + ["-config", "/dev/null", "-keyout", HOME + "/server.key", "-out", HOME + "/server.crt"],
         check=True,
-        stderr=subprocess.DEVNULL,
     )
     for script in ("basebackup", "post-init"):
         shutil.copy(os.path.join(os.path.dirname(__file__), script), HOME)
