@@ -40,6 +40,10 @@ public final class SimulateMain {
     private long lost;
     private long writes;
     private long violations;
+
+    /** A sum, because the threads end their histories in any order. */
+    private long digest;
+
     private Optional<Estate.Commits> kind = Optional.empty();
     private Optional<History.Result> broken = Optional.empty();
     private final long began = System.nanoTime();
@@ -124,6 +128,7 @@ public final class SimulateMain {
         switchovers += result.switchovers();
         lost += result.lostWrites();
         writes += result.writes();
+        digest += result.digest();
         result.faults().forEach((fault, hits) -> faults.merge(fault, (long) hits, Long::sum));
         result.decisions().forEach(d -> decisions.merge(d, 1L, Long::sum));
         if (result.broken().isPresent()) {
@@ -165,7 +170,7 @@ public final class SimulateMain {
         coverage();
         System.out.printf(
                 "RESULT name=simulate first=%d histories=%d cities=%d mutant=%s steps=%d seconds=%.1f cpu=%.1f per_cpu_second=%.0f"
-                        + " simulated_hours=%.1f failovers=%d switchovers=%d writes=%d lost_within_rpo=%d faults=%d kinds=%d/%d broken=%d%s%n",
+                        + " simulated_hours=%.1f failovers=%d switchovers=%d writes=%d lost_within_rpo=%d faults=%d kinds=%d/%d decisions_digest=%016x broken=%d%s%n",
                 first,
                 histories,
                 cities,
@@ -181,8 +186,7 @@ public final class SimulateMain {
                 lost,
                 faults.values().stream().mapToLong(Long::longValue).sum(),
                 faults.size(),
-                Fault.values().length,
-                violations,
+                Fault.values().length, digest, violations,
                 broken.map(b -> " first_broken=" + b.seed()).orElse(""));
         return broken.isPresent() ? 1 : 0;
     }

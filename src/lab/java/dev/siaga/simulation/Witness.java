@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +26,8 @@ import java.util.function.BiConsumer;
 
 /** Watches every step of a history for the invariants of the design. It sees the truth, which nobody in the estate does. */
 final class Witness implements SimEtcd.Witness {
+    private static final long DIGEST_FACTOR = 1_000_003;
+
     /** An invariant that a history broke. */
     static final class Violation extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -41,6 +44,10 @@ final class Witness implements SimEtcd.Witness {
     private final List<Member> accepting = new ArrayList<>();
     final Map<Long, Win> wins = new HashMap<>();
     private final Map<Class<?>, EnumSet<Reason>> decisions = new HashMap<>();
+
+    /** Of every decision so far, with its time, city and message, in their order. */
+    long digest;
+
     private final PermitWitness permits;
     private Optional<Quorum.Holder> holder = Optional.empty();
     private final Reigns reigns = new Reigns();
@@ -98,6 +105,8 @@ final class Witness implements SimEtcd.Witness {
     }
 
     void decided(SimCity city, FailoverDecision decision) {
+        digest = digest * DIGEST_FACTOR
+                + Objects.hash(estate.world.now(), city.name, decision.action(), decision.reason().word(), decision.message());
         decisions
                 .computeIfAbsent(decision.getClass(), ignored -> EnumSet.noneOf(Reason.class))
                 .add(decision.reason());
