@@ -1,5 +1,6 @@
 package dev.siaga.simulation;
 
+import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.DiscardPolicy;
 import dev.siaga.rules.failover.EpochRecord;
@@ -74,7 +75,7 @@ public final class Altered {
                 estate.nearest(),
                 commits,
                 estate.alwaysWaitForFence(),
-                estate.discard()));
+                estate.discard(), PatroniTraits.TRAITS));
     }
 
     public Altered with(DiscardPolicy discard) {
@@ -97,7 +98,7 @@ public final class Altered {
                 e.nearest(),
                 e.commits(),
                 e.alwaysWaitForFence(),
-                discard);
+                discard, PatroniTraits.TRAITS);
     }
 
     public Altered with(Storage other) {

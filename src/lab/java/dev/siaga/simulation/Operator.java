@@ -7,6 +7,7 @@ import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.Fence;
+import dev.siaga.rules.failover.NextPrimary;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -158,7 +159,7 @@ final class Operator {
 
     private record Step(Snapshot seen, FailoverDecision decision, Optional<String> obstacle) {
         boolean awaitsAnother() {
-            return seen.awaitsAnother(decision);
+            return NextPrimary.awaited(seen, decision);
         }
     }
 

@@ -24,7 +24,7 @@ final class PromotionHook {
         this.postmaster = database.postmasters;
         this.container = database.member.process;
         this.renewed = container.now();
-        var timing = database.member.estate.scenario.timing().patroni();
+        var timing = database.member.estate.scenario.timing().lock();
         this.lasting = timing.loopWait().plus(timing.retryTimeout());
     }
 

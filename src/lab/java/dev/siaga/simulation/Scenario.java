@@ -1,5 +1,7 @@
 package dev.siaga.simulation;
 
+import dev.siaga.adapter.patroni.PatroniFence;
+import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.rules.failover.DiscardPolicy;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Timing;
@@ -48,7 +50,7 @@ record Scenario(
                 Duration.ofSeconds(8),
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(2),
-                new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3)),
+                PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3)),
                 watchdog,
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(10),
@@ -63,7 +65,7 @@ record Scenario(
                 Duration.ofSeconds(15),
                 Duration.ofSeconds(3),
                 Duration.ofSeconds(2),
-                new Timing.PatroniTiming(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10)),
+                PatroniFence.timing(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10)),
                 watchdog,
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(30),
@@ -95,7 +97,7 @@ record Scenario(
                 List.of(),
                 commits,
                 alwaysWaitForFence,
-                new DiscardPolicy(discarding.mode(), Optional.empty()));
+                new DiscardPolicy(discarding.mode(), Optional.empty()), PatroniTraits.TRAITS);
     }
 
     /** How long after the last fault has healed an estate may take to converge. */

@@ -72,7 +72,7 @@ final class SimEstate {
     private void found() {
         int first = world.random.nextInt(names.size());
         End empty = new End(new Timeline(1, null, 0), 100);
-        var timing = scenario.timing().patroni();
+        var timing = scenario.timing().lock();
         for (int i = 0; i < names.size(); i++) {
             Config config = new Config(
                     timing.ttl(),
@@ -141,7 +141,7 @@ final class SimEstate {
     long endsFrozenWithin() {
         var timing = scenario.timing();
         return timing.fenceGrace(new dev.siaga.rules.failover.Evidence.Blind(""))
-                .minus(timing.patroni().loopWait())
+                .minus(timing.lock().loopWait())
                 .minus(timing.margin())
                 .toNanos();
     }

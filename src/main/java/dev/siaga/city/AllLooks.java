@@ -20,7 +20,7 @@ final class AllLooks {
         return most;
     }
 
-    static Optional<String> oldestPatroni(List<Look> looks) {
+    static Optional<String> oldestVersion(List<Look> looks) {
         Optional<String> oldest = Optional.empty();
         for (Look look : looks) {
             if (look.version().isPresent() && !look.version().equals(oldest)) {

@@ -3,6 +3,7 @@ package dev.siaga.city;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniConfig;
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.postgres.PostgresProbe;
 import dev.siaga.city.MemberQuestion.Look;
@@ -12,7 +13,6 @@ import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Timing;
 import io.fabric8.kubernetes.api.model.Pod;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -134,7 +134,7 @@ public class CityObserver {
         List<Member> seen = looks.stream().map(Look::member).toList();
         Optional<Evidence.Settings> settings = answers.configured()
                 .map(s -> maker.filter(m -> m.moves() != Maker.Moves.BY_PATRONI).isPresent() ? s.awaitingByOthers() : s)
-                .map(c -> c.measured(AllLooks.skew(looks), AllLooks.oldestPatroni(looks)));
+                .map(c -> c.measured(AllLooks.skew(looks), AllLooks.oldestVersion(looks)));
         if (!estate.looks().newest(number)) {
             return;
         }
@@ -224,7 +224,7 @@ public class CityObserver {
     private static Evidence.Settings settings(PatroniConfig config, List<Pod> pods) {
         boolean direct = pods.stream().anyMatch(ApiRoad::direct);
         return new Evidence.Settings(
-                new Timing.PatroniTiming(config.ttl(), config.loopWait(), config.retryTimeout(), direct),
+                PatroniFence.timing(config.ttl(), config.loopWait(), config.retryTimeout(), direct),
                 config.paused(),
                 config.failsafeMode(),
                 config.standbyCluster()
@@ -284,6 +284,6 @@ public class CityObserver {
                         .told(
                                 timeline,
                                 history,
-                                estate.estate().timing().patroni().ttl()));
+                                estate.estate().timing().lock().ttl()));
     }
 }

@@ -48,7 +48,7 @@ record Glance(CloseLook by, Evidence.Observed before, Member.Running leader, Pod
                                 .toList(),
                         before.settings()
                                 .map(known -> known.measured(
-                                        Longer.of(known.clockSkew(), look.skew()), known.oldestPatroni())),
+                                        Longer.of(known.clockSkew(), look.skew()), known.oldestVersion())),
                         Duration.ZERO))
                 : Optional.empty();
     }

@@ -5,6 +5,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniIdentity;
 import dev.siaga.adapter.patroni.PatroniMember;
+import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.adapter.patroni.Role;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.PromotionSight;
@@ -146,7 +147,7 @@ final class MemberQuestion {
                         leads,
                         PromotionSight.told(running.name(), members.pods(estate.local())),
                         estate.clock().nanoTime(),
-                        estate.estate().timing().patroni().ttl());
+                        estate.estate().timing().lock().ttl());
             default -> new Member.Silent(seen.name(), "it doesn't say whether it is primary");
         };
     }
@@ -163,7 +164,7 @@ final class MemberQuestion {
             return new Member.Empty(name);
         }
         if (!status.running()) {
-            return new Member.Stopped(
+            return PatroniTraits.stopped(
                     name, status.state(), role, status.location().isPresent());
         }
         return role.<Member>map(r -> FollowerTimeline.on(

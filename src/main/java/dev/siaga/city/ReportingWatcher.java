@@ -73,7 +73,7 @@ class ReportingWatcher implements Watcher {
                             exposed.add(running.name());
                         }
                     }
-                    case Member.Stopped stopped -> silent.put(member.name(), stopped.state());
+                    case Member.Stopped stopped -> silent.put(member.name(), stopped.reported());
                     case Member.Empty _ -> silent.put(member.name(), "no data yet");
                     case Member.Gone _ -> silent.put(member.name(), "its containers don't run");
                     case Member.Silent unanswered -> silent.put(member.name(), unanswered.why());

@@ -95,7 +95,7 @@ final class FactFinder {
                 usable.estate().timing(),
                 usable.estate().commits().synchronous(),
                 local.postgresSecret().isPresent(),
-                OwnerFacts.of(cluster, local, members, usable.estate().timing().patroni(), slots().values()),
+                OwnerFacts.of(cluster, local, members, usable.estate().timing().lock(), slots().values()),
                 known(() -> operator(operators)),
                 known(rights::facts),
                 known(() -> new GuardSight(cluster)

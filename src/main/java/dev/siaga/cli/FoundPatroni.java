@@ -24,7 +24,7 @@ record FoundPatroni(
                 namespace, scope, scopeLabel, settings, standby, address, credentialsSecret, maker, resource, trouble);
     }
 
-    Timing.PatroniTiming timing() {
+    Timing.LockTiming timing() {
         return settings.timing();
     }
 }

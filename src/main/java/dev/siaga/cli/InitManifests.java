@@ -1,5 +1,6 @@
 package dev.siaga.cli;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.EstateRights;
 import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
@@ -103,7 +104,7 @@ final class InitManifests {
     }
 
     private static String policy(
-            String estate, String namespace, List<String> cities, String primary, Timing.PatroniTiming timing) {
+            String estate, String namespace, List<String> cities, String primary, Timing.LockTiming timing) {
         long lease =
                 Math.max(LEASE, RENEW_EVERY + MARGIN + timing.retryTimeout().toSeconds());
         return """
@@ -186,14 +187,14 @@ final class InitManifests {
         return "siaga_" + city.replace('-', '_');
     }
 
-    private static Timing.PatroniTiming slowest(Collection<FoundPatroni> all) {
-        return new Timing.PatroniTiming(
-                longest(all, Timing.PatroniTiming::ttl),
-                longest(all, Timing.PatroniTiming::loopWait),
-                longest(all, Timing.PatroniTiming::retryTimeout));
+    private static Timing.LockTiming slowest(Collection<FoundPatroni> all) {
+        return PatroniFence.timing(
+                longest(all, Timing.LockTiming::ttl),
+                longest(all, Timing.LockTiming::loopWait),
+                longest(all, Timing.LockTiming::retryTimeout));
     }
 
-    private static Duration longest(Collection<FoundPatroni> all, Function<Timing.PatroniTiming, Duration> which) {
+    private static Duration longest(Collection<FoundPatroni> all, Function<Timing.LockTiming, Duration> which) {
         return all.stream()
                 .map(patroni -> which.apply(patroni.timing()))
                 .max(Comparator.naturalOrder())

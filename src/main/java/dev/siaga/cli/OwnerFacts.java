@@ -21,7 +21,7 @@ final class OwnerFacts {
      * @param slots those that this city keeps for the others
      */
     static Facts.Owner of(
-            Cluster cluster, LocalCity city, List<Pod> members, Timing.PatroniTiming policy, Collection<String> slots) {
+            Cluster cluster, LocalCity city, List<Pod> members, Timing.LockTiming policy, Collection<String> slots) {
         Maker maker = city.maker()
                 .orElseGet(() -> Maker.of(members.stream()
                         .map(pod -> pod.getMetadata().getLabels())
@@ -43,7 +43,7 @@ final class OwnerFacts {
             LocalCity city,
             Maker maker,
             OwnersResource resource,
-            Timing.PatroniTiming policy,
+            Timing.LockTiming policy,
             Collection<String> slots) {
         ObjectNode missing = OwnersSettings.missing(
                 maker, resource.spec(), new PatroniObjects(cluster, city).settings(), policy, slots);

@@ -30,7 +30,7 @@ final class OwnersSettings {
      * @param slots those that this city keeps for the others
      */
     static ObjectNode missing(
-            Maker maker, JsonNode spec, Facts.Settings patroni, Timing.PatroniTiming policy, Collection<String> slots) {
+            Maker maker, JsonNode spec, Facts.Settings patroni, Timing.LockTiming policy, Collection<String> slots) {
         ObjectNode missing = JsonNodeFactory.instance.objectNode();
         ObjectNode wanted = maker == Maker.ZALANDO
                 ? zalando(spec.path("patroni"), patroni, policy, slots)
@@ -54,7 +54,7 @@ final class OwnersSettings {
     }
 
     private static ObjectNode zalando(
-            JsonNode said, Facts.Settings patroni, Timing.PatroniTiming policy, Collection<String> slots) {
+            JsonNode said, Facts.Settings patroni, Timing.LockTiming policy, Collection<String> slots) {
         ObjectNode wanted = JsonNodeFactory.instance.objectNode();
         // Its operator may have a default of its own for what is left out.
         if (said.path("failsafe_mode").asBoolean(patroni.failsafe())) {
@@ -71,7 +71,7 @@ final class OwnersSettings {
     }
 
     /** Crunchy's, and Percona's, which was made from it: what isn't said has their default, and nothing of Patroni's own lasts. */
-    private static ObjectNode crunchy(JsonNode said, Timing.PatroniTiming policy, Collection<String> slots) {
+    private static ObjectNode crunchy(JsonNode said, Timing.LockTiming policy, Collection<String> slots) {
         ObjectNode wanted = JsonNodeFactory.instance.objectNode();
         lower(wanted, said, "leaderLeaseDurationSeconds", policy.ttl());
         lower(wanted, said, "syncPeriodSeconds", policy.loopWait());

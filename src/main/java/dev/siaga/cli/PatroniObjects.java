@@ -4,12 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.adapter.patroni.MemberRecord;
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.city.Membership;
 import dev.siaga.city.PatroniStore;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.placement.Labels;
-import dev.siaga.rules.failover.Timing;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -59,7 +59,7 @@ final class PatroniObjects {
             JsonNode config = JSON.readTree(json);
             JsonNode postgresql = config.path("postgresql");
             return new Facts.Settings(
-                    new Timing.PatroniTiming(
+                    PatroniFence.timing(
                             Duration.ofSeconds(config.path("ttl").asLong(30)),
                             Duration.ofSeconds(config.path("loop_wait").asLong(10)),
                             Duration.ofSeconds(config.path("retry_timeout").asLong(10))),

@@ -1,10 +1,10 @@
 package dev.siaga.estate;
 
 import dev.siaga.adapter.patroni.Maker;
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.rules.failover.Beacon;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Soundness;
 import dev.siaga.rules.failover.Timing;
 import dev.siaga.rules.placement.Placement;
 import dev.siaga.rules.traffic.CityTraffic;
@@ -64,7 +64,7 @@ public final class CityAffairs {
     Optional<String> unsound(Optional<Evidence.Settings> patroni, Timing timing) {
         Maker known = maker.orElse(Maker.NONE);
         return known.refusal()
-                .or(() -> patroni.flatMap(settings -> Soundness.fault(settings, timing, known.place("ttl"))));
+                .or(() -> patroni.flatMap(settings -> PatroniFence.fault(settings, timing, known.place("ttl"))));
     }
 
     /** Where this city's members are; empty until they were looked at. */

@@ -1,6 +1,8 @@
 package dev.siaga.estate;
 
 import dev.siaga.adapter.patroni.Maker;
+import dev.siaga.adapter.patroni.PatroniFence;
+import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
@@ -124,7 +126,7 @@ public final class EstateMapping {
                 TrafficMapping.nearest(spec, clusters, self),
                 commits(spec),
                 Boolean.TRUE.equals(spec.fence().alwaysWait()),
-                discard);
+                discard, PatroniTraits.TRAITS);
     }
 
     private static DiscardPolicy discard(FailoverPolicy policy) {
@@ -146,7 +148,7 @@ public final class EstateMapping {
                 duration("spec.lease.duration", spec.lease().duration()),
                 duration("spec.lease.renewEvery", spec.lease().renewEvery()),
                 duration("spec.lease.margin", spec.lease().margin()),
-                new Timing.PatroniTiming(
+                PatroniFence.timing(
                         duration("spec.patroni.ttl", spec.patroni().ttl()),
                         duration("spec.patroni.loopWait", spec.patroni().loopWait()),
                         duration("spec.patroni.retryTimeout", spec.patroni().retryTimeout())),

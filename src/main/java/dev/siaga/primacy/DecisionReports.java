@@ -11,6 +11,7 @@ import dev.siaga.operator.Announcer;
 import dev.siaga.primacy.trace.MoveTraces;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
@@ -53,9 +54,10 @@ class DecisionReports {
             FailoverPolicy policy,
             EstateRuntime estate,
             Snapshot seen,
-            FailoverDecision decision,
+            RuleResult result,
             Optional<String> obstacle) {
-        metrics.update(estate, seen);
+        FailoverDecision decision = result.decision();
+metrics.update(estate, seen);
         failovers.declare(
                 estate,
                 MoveHistory.KEPT,
@@ -63,16 +65,17 @@ class DecisionReports {
                 move -> traces.idOf(estate.key(), move),
                 seen.estate().timing().recoveryTime(),
                 seen.now());
-        traces.follow(estate, seen, decision, failovers);
+        traces.follow(estate, seen, result, failovers);
         incidents.judge(estate, seen, decision);
         situations.judge(estate, seen);
         levels.report(policy, estate, seen);
         events.tell(policy, estate, decision, obstacle, seen.now());
-        log(estate, seen, decision, obstacle);
+        log(estate, seen, result, obstacle);
     }
 
-    private void log(EstateRuntime estate, Snapshot seen, FailoverDecision decision, Optional<String> obstacle) {
-        ToldDecision now = ToldDecision.of(decision, obstacle);
+    private void log(EstateRuntime estate, Snapshot seen, RuleResult result, Optional<String> obstacle) {
+        FailoverDecision decision = result.decision();
+ToldDecision now = ToldDecision.of(decision, obstacle);
         ToldDecision before = told.of(estate).getAndSet(now);
         if (now.equals(before)) {
             return;
@@ -81,12 +84,12 @@ class DecisionReports {
             metrics.decided(estate, now.reason());
         }
         LOG.infof(
-                "estate=%s city=%s decision=%s reason=%s epoch=%d %s%s%s",
+                "estate=%s city=%s decision=%s reason=%s epoch=%d state=%s rule=%s %s%s%s",
                 estate.key(),
                 estate.self(),
                 now.action(),
                 decision.reason().word(),
-                seen.highestEpoch(),
+                seen.highestEpoch(), result.state().name(), result.rule(),
                 traces.underway(estate).map(id -> "trace=" + id + " ").orElse(""),
                 decision.message(),
                 obstacle.map(o -> " (" + o + ")").orElse(""));

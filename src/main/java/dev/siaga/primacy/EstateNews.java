@@ -15,6 +15,7 @@ import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.NextPrimary;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readers;
 import dev.siaga.rules.failover.Readiness;
@@ -71,7 +72,7 @@ class EstateNews {
                     decision.action(),
                     decision.reason(),
                     Rush.counts(decision, s.evidence()),
-                    s.awaitsAnother(decision),
+                    NextPrimary.awaited(s, decision),
                     !decision.settled() && estate.looks().onlyGlanced(),
                     Readiness.of(s),
                     s.evidence().members().stream().map(Seen::stands).toList(),

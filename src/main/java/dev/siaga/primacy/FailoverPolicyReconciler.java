@@ -22,6 +22,7 @@ import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.FailoverDecision.Promote;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.traffic.NamesStatus;
 import dev.siaga.traffic.PublicNames;
@@ -187,7 +188,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 policy,
                 estate,
                 last.seen(),
-                last.decision(),
+                last.result(),
                 last.obstacle(),
                 reader.leftOut(estate.key()).orElseGet(members::finding),
                 conditions -> dns.of(conditions, estate.estate()),
@@ -198,8 +199,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private Optional<Step> step(FailoverPolicy policy, EstateRuntime estate) {
         QuorumReading basis = estate.reading();
         Snapshot seen = estate.snapshot(estate.clock().now());
-        FailoverDecision decision = FailoverDecider.decide(seen);
-        if (estate.looks().awaitsCloseLook(decision.settled())
+        RuleResult result = FailoverDecider.evaluate(seen); FailoverDecision decision = result.decision(); if (estate.looks().awaitsCloseLook(decision.settled())
                 || decision instanceof Promote && estate.looks().awaitsPromotion()) {
             return Optional.empty();
         }
@@ -213,7 +213,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         if (decision instanceof Promote && obstacle.isEmpty()) {
             estate.looks().promoted();
         }
-        return Optional.of(new Step(seen, decision, obstacle, inLine));
+        return Optional.of(new Step(seen, result, obstacle, inLine));
     }
 
     /** Only once all is done that can be done at once: while no city writes, nobody waits for an Event. */
@@ -222,7 +222,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 .guard(
                         Whose.of(policy),
                         "telling of a decision",
-                        () -> reports.report(policy, estate, step.seen(), step.decision(), step.obstacle()));
+                        () -> reports.report(policy, estate, step.seen(), step.result(), step.obstacle()));
     }
 
     /** What is refused is an obstacle like any other: the next decision is made from what is so then. */

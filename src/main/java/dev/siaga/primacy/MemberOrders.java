@@ -19,10 +19,10 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniNotes 
 
     /** Makes it the leader of a standby city. */
     Optional<String> lead(EstateRuntime estate, String name) {
-        Timing.PatroniTiming timing = estate.evidence()
+        Timing.LockTiming timing = estate.evidence()
                 .settings()
                 .map(Evidence.Settings::timing)
-                .orElseGet(() -> estate.estate().timing().patroni());
+                .orElseGet(() -> estate.estate().timing().lock());
         Duration loops = timing.loopWait().multipliedBy(LOOPS);
         if (!notes.unlocked(estate.local(), timing.ttl(), loops, estate.clock().now())) {
             return Optional.of("Patroni may still choose by itself");

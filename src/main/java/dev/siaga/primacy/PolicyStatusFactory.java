@@ -1,5 +1,6 @@
 package dev.siaga.primacy;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.LevelEntry;
@@ -13,10 +14,11 @@ import dev.siaga.rules.failover.FreezeCover;
 import dev.siaga.rules.failover.LivenessProbe;
 import dev.siaga.rules.failover.Move;
 import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.PromotionCover;
+import dev.siaga.rules.failover.PolicyPhase;
 import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.Readiness;
 import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.words.Counts;
 import dev.siaga.rules.words.SiagaLevel;
@@ -67,14 +69,13 @@ final class PolicyStatusFactory {
     static FailoverPolicyStatus of(
             FailoverPolicy policy,
             EstateRuntime estate,
-            Snapshot s,
-            FailoverDecision decision,
-            Optional<String> obstacle,
+            Snapshot s, RuleResult result, Optional<String> obstacle,
             MembersFinding members,
             Function<Conditions, Optional<Condition>> dns,
             Function<Move, MoveHistory.Links> linksOf) {
         Optional<FailoverPolicyStatus> before = Optional.ofNullable(policy.getStatus());
-        Readiness readiness = estate.readiness().told(s);
+        FailoverDecision decision = result.decision();
+Readiness readiness = estate.readiness().told(s);
         List<LevelEntry> levels = levels(before, readiness, s);
         Optional<ReplicationStatus> replication = ReplicationStatus.of(estate, s);
         Conditions known = conditions(policy, before);
@@ -86,7 +87,7 @@ final class PolicyStatusFactory {
                 s.lastHolder().map(Object::toString).orElse(null),
                 s.highestEpoch() == 0 ? null : s.highestEpoch(),
                 estate.quorumID(before.map(FailoverPolicyStatus::quorumID)).orElse(null),
-                phase(s, decision),
+                PolicyPhase.of(s, result),
                 readiness.level().word(),
                 readiness.reasons().stream().limit(16).toList(),
                 levels.getFirst().since(),
@@ -167,7 +168,7 @@ final class PolicyStatusFactory {
                                                 : "this city has no permit yet: it is guarded once the estate is adopted")),
                 freezeCovered(conditions, cover),
                 PromotionCondition.of(
-                        conditions, PromotionCover.of(s.evidence(), s.estate().timing())),
+                        conditions, PatroniFence.promotionProtection(s.evidence(), s.estate().timing())),
                 writesOpen(
                         conditions,
                         s.evidence().settings().map(Evidence.Settings::writes).orElse(Evidence.Writes.OPEN)));
@@ -252,31 +253,5 @@ final class PolicyStatusFactory {
                 policy.getMetadata().getGeneration());
     }
 
-    private static String phase(Snapshot s, FailoverDecision decision) {
-        return switch (decision) {
-            case FailoverDecision.Serve _,
-                    FailoverDecision.CloseWrites _,
-                    FailoverDecision.Note _,
-                    FailoverDecision.Restart _ -> "Primary";
-            case FailoverDecision.AwaitDiscard waiting -> phase(s, waiting.held());
-            case FailoverDecision.OpenWrites _, FailoverDecision.Reinitialize _, FailoverDecision.AllowRewind _ ->
-                s.permit() instanceof Permit.Primary ? "Primary" : "Standby";
-            case FailoverDecision.StepDown _, FailoverDecision.Expel _, FailoverDecision.Release _ -> "Fencing";
-            case FailoverDecision.AwaitFence _ -> "AwaitingFence";
-            case FailoverDecision.AwaitReceipts _, FailoverDecision.WriteReceipts _ -> holding(s, decision.reason());
-            case FailoverDecision.StopReceiving _, FailoverDecision.TellSeal _, FailoverDecision.NameLeader _ ->
-                holding(s, decision.reason());
-            case FailoverDecision.Contend _, FailoverDecision.Promote _ -> "Promoting";
-            case FailoverDecision.Demote _, FailoverDecision.CallOff _ -> "Switching";
-            case FailoverDecision.Follow _, FailoverDecision.MarkStandby _ -> "Rejoining";
-            case FailoverDecision.Reclone _, FailoverDecision.CloneAnew _ -> "Recloning";
-            case FailoverDecision.Hold hold -> holding(s, hold.reason());
-        };
-    }
-
-    private static String holding(Snapshot s, Reason reason) {
-        return reason.holding()
-                .phase()
-                .orElse(s.permit() instanceof Permit.Primary p && !p.endedAt(s.now()) ? "Primary" : "ReadOnly");
-    }
+    
 }

@@ -85,7 +85,7 @@ record ReplicationStatus(
                                                 Synchrony.namesake(s, q),
                                                 Synchrony.shared(s, receipts),
                                                 undoing(findings),
-                                                byPatroni(s)))))
+                                                overwritten(s)))))
                         : Optional.empty(),
                 way(findings, primary, policy.cities(), needed),
                 primary.equals(s.self()) ? unverified(estate) : Optional.empty());
@@ -121,11 +121,11 @@ record ReplicationStatus(
         return undoing;
     }
 
-    private static boolean byPatroni(Snapshot s) {
+    private static boolean overwritten(Snapshot s) {
         return s.evidence()
                 .settings()
                 .map(Evidence.Settings::awaited)
-                .filter(Evidence.Awaited::byPatroni)
+                .filter(Evidence.Awaited::overwritten)
                 .isPresent();
     }
 
@@ -231,7 +231,7 @@ record ReplicationStatus(
                         "MakerUndoes",
                         "the operator of %s in %s writes Patroni's configuration anew and takes out whom commits wait for: replication stays asynchronous"
                                 .formatted(maker, city));
-            case Synchrony.Patronis _ ->
+            case Synchrony.EngineManaged _ ->
                 conditions.of(
                         TYPE,
                         false,

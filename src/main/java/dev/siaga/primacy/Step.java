@@ -5,7 +5,9 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.FailoverDecision.Promote;
+import dev.siaga.rules.failover.NextPrimary;
 import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.Snapshot;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,14 +17,16 @@ import java.util.Optional;
  *
  * @param inLine other estates come first
  */
-record Step(Snapshot seen, FailoverDecision decision, Optional<String> obstacle, boolean inLine) {
+record Step(Snapshot seen, RuleResult result, Optional<String> obstacle, boolean inLine) {
     static final Duration AGAIN = Duration.ofMillis(500);
     static final Duration SOON = Duration.ofMillis(150);
     /** For what only time changes, and for figures. */
     static final Duration AT_REST = Duration.ofSeconds(3);
 
-    boolean goesOn(boolean raced) {
-        return !inLine && decision.goesOn(obstacle.isEmpty(), raced);
+    FailoverDecision decision() { return result.decision(); }
+
+boolean goesOn(boolean raced) {
+        return !inLine && decision().goesOn(obstacle.isEmpty(), raced);
     }
 
     /** Who waits in a long line is looked at seldom. That the last look has grown old is nothing to tell then. */
@@ -34,7 +38,7 @@ record Step(Snapshot seen, FailoverDecision decision, Optional<String> obstacle,
     }
 
     boolean awaitsAnother() {
-        return !inLine && seen.awaitsAnother(decision);
+        return !inLine && NextPrimary.awaited(seen, decision());
     }
 
     /**
@@ -43,18 +47,18 @@ record Step(Snapshot seen, FailoverDecision decision, Optional<String> obstacle,
      * {@link EstateNews} tells when that changes.
      */
     Duration again(Crowd crowd) {
-        if (decision instanceof FailoverDecision.AwaitFence await
+        if (decision() instanceof FailoverDecision.AwaitFence await
                 && await.remaining().compareTo(AGAIN) < 0) {
             return await.remaining().plusMillis(1);
         }
         boolean promoting =
-                decision instanceof Promote && obstacle.isEmpty() || decision.reason() == Reason.AWAITING_LOCAL_PRIMARY;
+                decision() instanceof Promote && obstacle.isEmpty() || decision().reason() == Reason.AWAITING_LOCAL_PRIMARY;
         if (promoting || awaitsAnother()) {
             return SOON;
         }
-        if (inLine || decision.settled() && obstacle.isEmpty()) {
+        if (inLine || decision().settled() && obstacle.isEmpty()) {
             return crowd.stretched(AT_REST);
         }
-        return decision instanceof FailoverDecision.Hold && obstacle.isEmpty() ? AT_REST : AGAIN;
+        return decision() instanceof FailoverDecision.Hold && obstacle.isEmpty() ? AT_REST : AGAIN;
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniMember;
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.adapter.postgres.Listening;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
@@ -28,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PrimaryEndTest {
     private static final Permit.Primary PERMIT =
             new Permit.Primary(1, Instant.now().plusSeconds(60));
-    private static final Member STOPPING = new Member.Stopped("a", "stopping", Optional.of(Member.Role.PRIMARY));
-    private static final Member OVER = new Member.Stopped("a", "stopped", Optional.of(Member.Role.PRIMARY));
+    private static final Member STOPPING = Reported.stopped("a", "stopping", Optional.of(Member.Role.PRIMARY));
+    private static final Member OVER = Reported.stopped("a", "stopped", Optional.of(Member.Role.PRIMARY));
     private static final Member PRIMARY = GivenEstate.runs(Member.Role.PRIMARY);
 
     private final List<String> asked = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.siaga.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.patroni.Maker;
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.adapter.wire.WrittenYaml;
 import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
@@ -12,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a maker's operator would write at its next sync, though the estate can't work with it. */
 class OwnersSettingsTest {
-    private static final Timing.PatroniTiming POLICY =
-            new Timing.PatroniTiming(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10));
+    private static final Timing.LockTiming POLICY =
+            PatroniFence.timing(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.siaga.adapter.patroni.Maker;
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.cli.doctor.Known;
-import dev.siaga.rules.failover.Timing;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Duration;
@@ -117,7 +117,7 @@ class PlainPartsTest {
     void patronisConfigurationHasPatronisDefaults() {
         assertEquals(
                 new Facts.Settings(
-                        new Timing.PatroniTiming(
+                        PatroniFence.timing(
                                 Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10)),
                         false,
                         false,

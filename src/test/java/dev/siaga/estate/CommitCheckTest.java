@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.CommitSettings;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Followers;
 import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +121,7 @@ class CommitCheckTest {
                 Optional.empty(),
                 true,
                 followers);
-        var timing = new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
+        var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
         var settings = new Evidence.Settings(
                 timing,
                 false,

@@ -2,6 +2,7 @@ package dev.siaga.estate;
 
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.Revision;
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityService;
@@ -19,7 +20,6 @@ import dev.siaga.rules.failover.LivenessProbe;
 import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Receipts;
-import dev.siaga.rules.failover.Timing;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -240,7 +240,7 @@ public final class GivenEstate {
 
     /** What a look shows of these members, and whether they are configured to stand by. */
     public static Evidence.Observed look(Instant at, boolean standby, Member... members) {
-        var timing = new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
+        var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
         var following = new Evidence.Following(Optional.of(new Estate.Upstream("10.0.0.1", 5432)), Optional.empty());
         return new Evidence.Observed(
                 at,

@@ -2,6 +2,7 @@ package dev.siaga.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.failover.LastPrimary;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
@@ -27,7 +28,7 @@ class LastReignTest {
     @Test
     void nothing_that_began_before_can_promote_one_whose_database_is_down_then() {
         sees(false, GivenEstate.runs(Member.Role.PRIMARY));
-        sees(true, new Member.Stopped("a", "stopping", Optional.of(Member.Role.PRIMARY)));
+        sees(true, Reported.stopped("a", "stopping", Optional.of(Member.Role.PRIMARY)));
 
         assertEquals(Optional.of(new LastPrimary("a", 1, true)), reign.primary(PERMIT));
     }
@@ -35,9 +36,9 @@ class LastReignTest {
     @Test
     void one_that_is_in_recovery_by_then_may_be_on_its_way_to_become_primary_again() {
         sees(false, GivenEstate.runs(Member.Role.PRIMARY));
-        sees(false, new Member.Stopped("a", "stopped", Optional.of(Member.Role.REPLICA)));
-        sees(true, new Member.Stopped("b", "stopped", Optional.of(Member.Role.REPLICA)));
-        sees(true, new Member.Stopped("a", "starting", Optional.of(Member.Role.REPLICA)));
+        sees(false, Reported.stopped("a", "stopped", Optional.of(Member.Role.REPLICA)));
+        sees(true, Reported.stopped("b", "stopped", Optional.of(Member.Role.REPLICA)));
+        sees(true, Reported.stopped("a", "starting", Optional.of(Member.Role.REPLICA)));
         sees(true, GivenEstate.runs(Member.Role.STANDBY_LEADER));
 
         assertEquals(Optional.of(new LastPrimary("a", 1, false)), reign.primary(PERMIT));

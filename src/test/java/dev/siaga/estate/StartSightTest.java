@@ -2,6 +2,7 @@ package dev.siaga.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Followers;
@@ -21,8 +22,8 @@ class StartSightTest {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Member PRIMARY = running("db-0", Member.Role.PRIMARY, false);
     private static final Member REPLICA = running("db-1", Member.Role.REPLICA, true);
-    private static final Member FAILED = new Member.Stopped("db-1", "start failed", Optional.empty());
-    private static final Member STARTING = new Member.Stopped("db-1", "starting", Optional.empty());
+    private static final Member FAILED = Reported.stopped("db-1", "start failed", Optional.empty());
+    private static final Member STARTING = Reported.stopped("db-1", "starting", Optional.empty());
 
     private final TurnedClock clock = new TurnedClock();
     private final StartSight sight = new StartSight(clock);
@@ -78,7 +79,7 @@ class StartSightTest {
     @ParameterizedTest
     @CsvSource({"unknown, true", "crashed, true", "stopping, false", "stopped, false", "restarting, false"})
     void aDatabaseThatBreaksIsRememberedButNotClonedForThat(String state, boolean broken) {
-        assertEquals(List.of(), look(PRIMARY, new Member.Stopped("db-1", state, Optional.empty())));
+        assertEquals(List.of(), look(PRIMARY, Reported.stopped("db-1", state, Optional.empty())));
 
         assertEquals(broken, starts(STARTING).broken().contains("db-1"));
         assertEquals(Set.of(), starts(REPLICA).broken());

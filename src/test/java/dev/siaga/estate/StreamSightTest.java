@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Estate;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Followers;
 import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +124,7 @@ class StreamSightTest {
 
     private void sees(int stops) {
         Member primary = ((Member.Running) LEADER).as(Member.Role.PRIMARY);
-        var timing = new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
+        var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
         var settings = SynchronousEstate.awaiting(timing, Optional.of("1 (db-1)"));
         streams.seen(
                 new Evidence.Observed(clock.now(), List.of(primary), Optional.of(settings), Duration.ZERO),
@@ -135,7 +135,7 @@ class StreamSightTest {
 
     private Evidence look() {
         var nowhere = new Evidence.Following(Optional.of(Estate.Upstream.NOWHERE), Optional.empty());
-        var timing = new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
+        var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
         var settings =
                 new Evidence.Settings(timing, false, false, Optional.of(nowhere), Duration.ZERO, Optional.empty());
         return new Evidence.Observed(clock.now(), List.of(LEADER), Optional.of(settings), Duration.ZERO);

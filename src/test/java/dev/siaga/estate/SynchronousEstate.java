@@ -60,7 +60,7 @@ public final class SynchronousEstate {
      */
     public static Snapshot lacking(EstateRuntime estate, Duration time, Optional<String> names) {
         Snapshot s = estate.snapshot(estate.clock().now());
-        var settings = awaiting(s.estate().timing().patroni(), names);
+        var settings = awaiting(s.estate().timing().lock(), names);
         var streams = new Streams(
                 Map.of(),
                 time,
@@ -79,7 +79,7 @@ public final class SynchronousEstate {
     }
 
     /** A primary city's configuration in which Siaga has commits wait for these. */
-    static Evidence.Settings awaiting(Timing.PatroniTiming timing, Optional<String> names) {
+    static Evidence.Settings awaiting(Timing.LockTiming timing, Optional<String> names) {
         return new Evidence.Settings(
                 timing,
                 false,

@@ -3,6 +3,7 @@ package dev.siaga.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Beacon;
@@ -12,7 +13,6 @@ import dev.siaga.rules.failover.Lsn;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ class WholeLookTest {
                 true,
                 Followers.UNKNOWN);
         var settings = SynchronousEstate.awaiting(
-                new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3)),
+                PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3)),
                 Optional.of(awaited));
         return new Evidence.Observed(time.now(), List.of(primary), Optional.of(settings), Duration.ZERO);
     }

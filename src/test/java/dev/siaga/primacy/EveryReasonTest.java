@@ -13,9 +13,11 @@ import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.page.OnThePage;
 import dev.siaga.quorum.MembersFinding;
+import dev.siaga.rules.failover.CityState;
 import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
 import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.RuleResult;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
@@ -57,8 +59,7 @@ class EveryReasonTest {
         policy.setStatus(PolicyStatusFactory.of(
                 policy,
                 estate,
-                estate.snapshot(NOON),
-                decision,
+                estate.snapshot(NOON), new RuleResult(CityState.of(estate.snapshot(NOON)), "any", decision),
                 Optional.empty(),
                 MembersFinding.NOT_ASKED,
                 _ -> Optional.empty(),

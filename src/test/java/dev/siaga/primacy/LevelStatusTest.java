@@ -39,8 +39,7 @@ class LevelStatusTest {
         return PolicyStatusFactory.of(
                 GivenEstate.policy(),
                 estate,
-                seen,
-                FailoverDecider.decide(seen),
+                seen, FailoverDecider.evaluate(seen),
                 Optional.empty(),
                 MembersFinding.NOT_ASKED,
                 _ -> Optional.empty(),

@@ -2,6 +2,8 @@ package dev.siaga.primacy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.patroni.PatroniFence;
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.city.PatroniNotes;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
@@ -10,7 +12,6 @@ import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +33,10 @@ class LockPassTest {
 
     @Test
     void the_lock_is_freed_once_every_member_is_in_recovery() {
-        sees(false, new Member.Stopped("db-0", "starting", Optional.of(Member.Role.PRIMARY)));
+        sees(false, Reported.stopped("db-0", "starting", Optional.of(Member.Role.PRIMARY)));
         assertEquals(List.of(), unlockedFor);
 
-        sees(false, new Member.Stopped("db-0", "starting", Optional.of(Member.Role.REPLICA)));
+        sees(false, Reported.stopped("db-0", "starting", Optional.of(Member.Role.REPLICA)));
         assertEquals(List.of("db-1"), unlockedFor);
     }
 
@@ -68,7 +69,7 @@ class LockPassTest {
     }
 
     private void sees(boolean paused, Member old) {
-        var timing = new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
+        var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
         var settings = new Evidence.Settings(timing, paused, false, Optional.empty(), Duration.ZERO, Optional.empty());
         jakarta.observed(new Evidence.Observed(
                 clock.now(),

@@ -251,8 +251,7 @@ class PolicyStatusFactoryTest {
         return PolicyStatusFactory.of(
                 policy,
                 runtime,
-                snapshot,
-                FailoverDecider.decide(snapshot),
+                snapshot, FailoverDecider.evaluate(snapshot),
                 obstacle,
                 MembersFinding.NOT_ASKED,
                 _ -> Optional.empty(),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.city.PatroniMembers;
 import dev.siaga.estate.GivenEstate;
@@ -13,7 +14,6 @@ import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Place;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.WrittenObjects;
-import dev.siaga.rules.failover.Member;
 import dev.siaga.rules.failover.Permit;
 import dev.siaga.traffic.SliceManifest.Family;
 import dev.siaga.traffic.Slices.Entrance;
@@ -195,7 +195,7 @@ class SlicesIT extends SliceScenario {
         GivenEstate.hears(
                 jakarta, Map.of("holder", GivenEstate.holder(JAKARTA, 1), "epoch", GivenEstate.epoch(JAKARTA, 1)));
         jakarta.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(6)));
-        jakarta.observed(GivenEstate.look(clock.now(), false, new Member.Stopped("db-0", state, Optional.empty())));
+        jakarta.observed(GivenEstate.look(clock.now(), false, Reported.stopped("db-0", state, Optional.empty())));
         var members = new PatroniMembers(operator, null) {
             @Override
             public Optional<List<Pod>> pods(LocalCity city) {

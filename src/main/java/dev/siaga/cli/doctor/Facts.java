@@ -117,7 +117,7 @@ public record Facts(
 
     /** Patroni's dynamic configuration. */
     public record Settings(
-            Timing.PatroniTiming timing,
+            Timing.LockTiming timing,
             boolean failsafe,
             boolean paused,
             boolean synchronous,

@@ -1,7 +1,7 @@
 package dev.siaga.cli.doctor;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Soundness;
 import dev.siaga.rules.failover.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,10 +23,10 @@ final class PatroniChecks {
         Timing policy = facts.timing();
         Facts.Owner owner = facts.owner();
         Stream.<Function<Timing, Evidence.Settings>>of(
-                        timing -> sole(timing.patroni(), settings.paused(), false),
-                        timing -> sole(timing.patroni(), false, settings.failsafe()),
+                        timing -> sole(timing.lock(), settings.paused(), false),
+                        timing -> sole(timing.lock(), false, settings.failsafe()),
                         _ -> sole(settings.timing(), false, false))
-                .flatMap(only -> Soundness.fault(only.apply(policy), policy, owner.place()).stream())
+                .flatMap(only -> PatroniFence.fault(only.apply(policy), policy, owner.place()).stream())
                 .forEach(fault -> findings.add(Finding.told(FENCE, fault)));
         if (findings.isEmpty()) {
             findings.add(Finding.good(
@@ -58,7 +58,7 @@ final class PatroniChecks {
                                         .apply("synchronous_mode: true, where another member can always keep up")));
     }
 
-    private static Evidence.Settings sole(Timing.PatroniTiming timing, boolean paused, boolean failsafe) {
+    private static Evidence.Settings sole(Timing.LockTiming timing, boolean paused, boolean failsafe) {
         return new Evidence.Settings(timing, paused, failsafe, Optional.empty(), Duration.ZERO, Optional.empty());
     }
 
@@ -188,7 +188,7 @@ final class PatroniChecks {
             return List.of(Finding.unknown(check, member.name() + " has not said which Patroni it runs"));
         }
         var only = new Evidence.Settings(
-                new Timing.PatroniTiming(Duration.ZERO, Duration.ZERO, Duration.ZERO),
+                PatroniFence.timing(Duration.ZERO, Duration.ZERO, Duration.ZERO),
                 false,
                 false,
                 Optional.empty(),
@@ -196,7 +196,7 @@ final class PatroniChecks {
                 member.version());
         Duration none = Duration.ZERO;
         var bound = new Timing(none, none, none, only.timing(), false, none, none, none, none, none);
-        return Soundness.fault(only, bound, "").map(fault -> Finding.told(check, member.name() + ": " + fault)).stream()
+        return PatroniFence.fault(only, bound, "").map(fault -> Finding.told(check, member.name() + ": " + fault)).stream()
                 .toList();
     }
 }

@@ -7,9 +7,9 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.Remembered;
 import dev.siaga.incident.cause.FailoverIncidents;
-import dev.siaga.rules.failover.FailoverDecision;
 import dev.siaga.rules.failover.Move;
 import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.Snapshot;
 import dev.siaga.rules.failover.Stage;
 import dev.siaga.rules.words.City;
@@ -45,14 +45,14 @@ public class MoveTraces {
                 : Optional.empty();
     }
 
-    public void follow(EstateRuntime estate, Snapshot seen, FailoverDecision decision, FailoverIncidents incidents) {
+    public void follow(EstateRuntime estate, Snapshot seen, RuleResult result, FailoverIncidents incidents) {
         if (!tracer.on()) {
             return;
         }
         try {
             MoveCourse course = courses.of(estate);
             synchronized (course) {
-                course.follow(sight(estate, seen, decision), context(estate, seen, incidents))
+                course.follow(sight(estate, seen, result), context(estate, seen, incidents))
                         .forEach(told -> tell(estate.key(), told));
             }
         } catch (RuntimeException e) {
@@ -70,7 +70,7 @@ public class MoveTraces {
         }
     }
 
-    private static MoveCourse.Sight sight(EstateRuntime estate, Snapshot seen, FailoverDecision decision) {
+    private static MoveCourse.Sight sight(EstateRuntime estate, Snapshot seen, RuleResult result) {
         boolean won = estate.reading().moves().stream()
                 .anyMatch(move -> move.epoch() == seen.permit().epoch()
                         && move.completedAt().isEmpty()
@@ -82,7 +82,7 @@ public class MoveTraces {
                 : Optional.empty();
         return new MoveCourse.Sight(
                 seen.now(),
-                Stage.of(decision, seen.permit(), won),
+                Stage.of(result, won),
                 vacant,
                 estate.reading().moves());
     }

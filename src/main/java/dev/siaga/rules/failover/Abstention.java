@@ -38,7 +38,7 @@ final class Abstention {
                         primary + " has a broken database, and the cause may stop this city's other members too")
                 .or(() -> Optional.of("this city's database has less WAL than it had before")
                         .filter(_ -> OlderData.here(s, q, last)))
-                .or(() -> Optional.of("this city's API server is too slow, or its Patroni promotes no member")
+                .or(() -> Optional.of("this city's API server is too slow, or its %s promotes no member".formatted(s.engineName()))
                         .filter(_ -> balked(s, q)));
     }
 

@@ -13,24 +13,12 @@ final class Adoption {
     private Adoption() {}
 
     static FailoverDecision decide(Snapshot s, Quorum.Reachable q) {
-        long known = knownEpoch(s, q);
+        long known = s.highestEpochReported(q);
         long recorded = q.epoch().map(EpochRecord::epoch).orElse(0L);
         return known > recorded ? afterWipe(s, q, known) : first(s, q, recorded + 1);
     }
 
-    /** The highest epoch that anybody heard of ever saw: above the quorum's own, the quorum lost data. */
-    static long knownEpoch(Snapshot s, Quorum.Reachable q) {
-        return q.beacons().values().stream()
-                .mapToLong(Beacon::highestEpoch)
-                .reduce(Math.max(s.highestEpoch(), s.permit().epoch()), Math::max);
-    }
-
-    /** A later epoch than the restored one may have been won, and its permit may still run; who holds it says so, once it is heard. */
-    static FailoverDecision afterSetBack() {
-        return new Hold(
-                Reason.QUORUM_WIPED,
-                "the quorum was set back to what it said before: waiting until every city has spoken since, for one may hold a later epoch");
-    }
+    
 
     /** A city that isn't heard of may have held a later epoch and more data, and may still be writing: without it nobody goes on. */
     private static FailoverDecision afterWipe(Snapshot s, Quorum.Reachable q, long highest) {
@@ -59,7 +47,7 @@ final class Adoption {
     /** The primary of an estate that isn't guarded, not yet or no more, writes without anybody's leave. */
     static boolean wasGuarded(Snapshot s, Quorum.Reachable q) {
         long recorded = q.epoch().map(EpochRecord::epoch).orElse(0L);
-        return knownEpoch(s, q) > recorded
+        return s.highestEpochReported(q) > recorded
                 || q.epoch().filter(last -> !Unguarded.since(last, s, q)).isPresent();
     }
 

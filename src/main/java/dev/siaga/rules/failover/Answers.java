@@ -33,7 +33,7 @@ record Answers(Estate estate, EpochRecord last, List<Beacon> told) {
         Map<City, Seal> sealed = told.stream()
                 .collect(Collectors.toMap(Beacon::city, b -> b.seal().orElseThrow()));
         return sealed.containsKey(last.city()) && sealed.get(last.city()).whole()
-                || last.receipts().waits() && last.receipts().coveredBy(sealed, Sealing.others(estate, last));
+                || last.receipts().waits() && last.receipts().coveredBy(sealed, estate.others(last.city()));
     }
 
     /** Only where somebody has answered. */

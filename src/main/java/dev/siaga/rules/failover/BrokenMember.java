@@ -25,7 +25,7 @@ final class BrokenMember {
                                 .filter(moved.plus(patience)::isBefore)
                                 .isEmpty())
                         .findFirst()
-                        .map(BrokenMember::reinitialize));
+                        .map(failing -> reinitialize(s, failing)));
     }
 
     /** When this city came to the present epoch. The first one began with no move. */
@@ -37,10 +37,10 @@ final class BrokenMember {
                         .or(() -> Optional.of(last.since()).filter(s.now().minus(LATELY)::isBefore)));
     }
 
-    private static FailoverDecision reinitialize(Starts.Failing failing) {
+    private static FailoverDecision reinitialize(Snapshot s, Starts.Failing failing) {
         return new FailoverDecision.Reinitialize(
                 failing.member(),
                 Reason.START_FAILED,
-                "Patroni can't start %s since the primary moved: having it cloned again".formatted(failing.member()));
+                "%s can't start %s since the primary moved: having it cloned again".formatted(s.engineName(), failing.member()));
     }
 }

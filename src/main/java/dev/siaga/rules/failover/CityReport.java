@@ -61,23 +61,9 @@ public final class CityReport {
                 .or(() -> stands)
                 .filter(_ -> Abstention.why(s).isEmpty())
                 .filter(_ -> !(s.quorum() instanceof Quorum.Reachable q
-                        && q.epoch().filter(last -> replays(s, last)).isPresent()));
+                        && q.epoch().filter(last -> Sealing.replays(s, last)).isPresent()));
     }
 
-    /**
-     * Whether the member that a standby city would promote may have received more than it reports. An old primary
-     * replays all its WAL before it answers.
-     */
-    static boolean replays(Snapshot s, EpochRecord last) {
-        return last.receipts().waits()
-                && !last.city().equals(s.self())
-                && s.evidence().standsBy()
-                && s.evidence()
-                        .designated()
-                        .map(Member::name)
-                        .filter(s.starts().replaying()::contains)
-                        .isPresent();
-    }
 
     /** What a city has once it receives nothing more from the holder that is suspected; empty while it may. */
     static Optional<Seal> seal(Snapshot s, Beacon told) {

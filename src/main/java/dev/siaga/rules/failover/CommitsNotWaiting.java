@@ -6,7 +6,7 @@ import java.util.Optional;
 /** The quorum's record must stop saying that commits wait as soon as PostgreSQL shows that they don't. */
 final class CommitsNotWaiting {
     private static final String NO_NAMES =
-            "Patroni's configuration has no synchronous_standby_names: Siaga sets them again";
+            "%s's configuration has no synchronous_standby_names: Siaga sets them again";
 
     private CommitsNotWaiting() {}
 
@@ -21,7 +21,7 @@ final class CommitsNotWaiting {
         }
         return s.streams()
                 .notWaiting()
-                .or(() -> Optional.of(NO_NAMES)
+                .or(() -> Optional.of(NO_NAMES.formatted(s.engineName()))
                         .filter(_ -> now.waits() && configured.get().names().isEmpty()))
                 .map(why -> now.withdrawn(s.self(), why))
                 .filter(next -> !next.equals(now))

@@ -27,7 +27,7 @@ public final class DiscardGate {
         var held =
                 new Held(decision, discard, inspection.map(Inspection::claims).orElse(List.of()));
         if (s.estate().paused() || !s.evidence().unpaused()) {
-            return held.until(Reason.PAUSED, "That waits while the policy or Patroni is paused");
+            return held.until(Reason.PAUSED, "That waits while the policy or %s is paused".formatted(s.engineName()));
         }
         if (!hasSecondCopy(s)) {
             return held.until(

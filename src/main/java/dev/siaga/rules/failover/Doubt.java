@@ -76,7 +76,7 @@ final class Doubt {
     /** Whose return ends the doubt. The other cities help only if it is known what they had from the holder. */
     private static String wanted(Answers told) {
         EpochRecord last = told.last();
-        List<City> others = Sealing.others(told.estate(), last);
+        List<City> others = told.estate().others(last.city());
         String holder = lacking(told, last.city())
                 .findFirst()
                 .orElseGet(() -> last.city().name());

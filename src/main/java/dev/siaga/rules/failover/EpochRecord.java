@@ -282,4 +282,9 @@ public record EpochRecord(
     public boolean knows(String id) {
         return handover.filter(h -> h.knows(id)).isPresent();
     }
+
+    /** Whether the member that would be promoted in that city has every acknowledged commit. */
+    boolean hasAllCommitsIn(City target, Estate estate) {
+        return receipts.allIn(target, estate.others(city));
+    }
 }

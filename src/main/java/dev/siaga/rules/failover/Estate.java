@@ -28,7 +28,7 @@ public record Estate(
         List<City> nearest,
         Commits commits,
         boolean alwaysWaitForFence,
-        DiscardPolicy discard) {
+        DiscardPolicy discard, EngineTraits engine) {
 
     /** For whom a commit waits before it is acknowledged. */
     public enum Commits {
@@ -77,7 +77,7 @@ public record Estate(
      */
     public Duration databaseDownAfter(int shortReigns) {
         Duration usual = timing.databaseDownAfter(shortReigns);
-        Duration soon = Timing.doubled(Sealing.patience(timing), shortReigns);
+        Duration soon = Timing.doubled(timing.suspectAfter(), shortReigns);
         return commits.synchronous() && soon.compareTo(usual) < 0 ? soon : usual;
     }
 
@@ -85,5 +85,9 @@ public record Estate(
     public int rank(City city) {
         int at = cities.indexOf(city);
         return at < 0 ? Integer.MAX_VALUE : at;
+    }
+
+    List<City> others(City city) {
+        return cities.stream().filter(other -> !other.equals(city)).toList();
     }
 }

@@ -34,52 +34,52 @@ public sealed interface Evidence {
 
     /**
      * Patroni's dynamic configuration as far as the protocol depends on it; {@code standbyOf} is empty in a leader cluster.
-     * {@code clockSkew} is how far, at least, a member's clock differs from the operator's; {@code oldestPatroni} the lowest version
+     * {@code clockSkew} is how far, at least, a member's clock differs from the operator's; {@code oldestVersion} the lowest version
      * among the members that answered.
      */
     record Settings(
-            Timing.PatroniTiming timing,
+            Timing.LockTiming timing,
             boolean paused,
             boolean failsafe,
             Optional<Following> standbyOf,
             Duration clockSkew,
-            Optional<String> oldestPatroni,
+            Optional<String> oldestVersion,
             Writes writes,
             Scripts scripts,
             Awaited awaited) {
 
         public Settings(
-                Timing.PatroniTiming timing,
+                Timing.LockTiming timing,
                 boolean paused,
                 boolean failsafe,
                 Optional<Following> standbyOf,
                 Duration clockSkew,
-                Optional<String> oldestPatroni,
+                Optional<String> oldestVersion,
                 Writes writes,
                 Awaited awaited) {
-            this(timing, paused, failsafe, standbyOf, clockSkew, oldestPatroni, writes, Scripts.NONE, awaited);
+            this(timing, paused, failsafe, standbyOf, clockSkew, oldestVersion, writes, Scripts.NONE, awaited);
         }
 
         public Settings(
-                Timing.PatroniTiming timing,
+                Timing.LockTiming timing,
                 boolean paused,
                 boolean failsafe,
                 Optional<Following> standbyOf,
                 Duration clockSkew,
-                Optional<String> oldestPatroni,
+                Optional<String> oldestVersion,
                 Writes writes) {
-            this(timing, paused, failsafe, standbyOf, clockSkew, oldestPatroni, writes, Awaited.NOBODY);
+            this(timing, paused, failsafe, standbyOf, clockSkew, oldestVersion, writes, Awaited.NOBODY);
         }
 
         /** Of a configuration that lets everybody write. */
         public Settings(
-                Timing.PatroniTiming timing,
+                Timing.LockTiming timing,
                 boolean paused,
                 boolean failsafe,
                 Optional<Following> standbyOf,
                 Duration clockSkew,
-                Optional<String> oldestPatroni) {
-            this(timing, paused, failsafe, standbyOf, clockSkew, oldestPatroni, Writes.OPEN);
+                Optional<String> oldestVersion) {
+            this(timing, paused, failsafe, standbyOf, clockSkew, oldestVersion, Writes.OPEN);
         }
 
         public Settings measured(Duration skew, Optional<String> oldest) {
@@ -94,7 +94,7 @@ public sealed interface Evidence {
                     failsafe,
                     standbyOf,
                     clockSkew,
-                    oldestPatroni,
+                    oldestVersion,
                     writes,
                     scripts,
                     new Awaited(awaited.names(), awaited.ours(), true, awaited.synchronousCommit()));
@@ -116,10 +116,10 @@ public sealed interface Evidence {
      *
      * @param names PostgreSQL's {@code synchronous_standby_names}
      * @param ours whether Siaga wrote them
-     * @param byPatroni Patroni's own synchronous mode, or the maker of this cluster, writes other names over these
+     * @param overwritten Patroni's own synchronous mode, or the maker of this cluster, writes other names over these
      * @param synchronousCommit PostgreSQL's {@code synchronous_commit}, if the configuration sets it
      */
-    record Awaited(Optional<String> names, boolean ours, boolean byPatroni, Optional<String> synchronousCommit) {
+    record Awaited(Optional<String> names, boolean ours, boolean overwritten, Optional<String> synchronousCommit) {
         public static final Awaited NOBODY = new Awaited(Optional.empty(), false, false, Optional.empty());
 
         /** Whether names that Siaga wrote hold this one. PostgreSQL ignores the case. */

@@ -191,13 +191,18 @@ public sealed interface FailoverDecision {
 
     /** True when only another city can take the next step. */
     default boolean awaitsAnother() {
-        return this instanceof StopReceiving
-                || this instanceof Hold hold && hold.reason().holding().awaitsAnother();
+        return this instanceof StopReceiving || looksElsewhere()
+                || this instanceof Hold && (reason() == Reason.CATCHING_UP || reason() == Reason.SWITCHING);
     }
 
     /** True while only other cities can take the next step: this one's members needn't be asked more often than at rest. */
     default boolean looksElsewhere() {
-        return this instanceof Hold hold && hold.reason().holding().looksElsewhere();
+        return this instanceof Hold && (reason() == Reason.AWAITING_NEW_PRIMARY || reason() == Reason.YIELDING || reason() == Reason.HOLDER_SUSPECTED);
+    }
+
+    /** The act that waits at the gate for data, or else this one. */
+    default FailoverDecision intended() {
+        return this instanceof AwaitDiscard waiting ? waiting.held() : this;
     }
 
     /** True when nothing is under way: the city serves, or follows. */

@@ -3,6 +3,7 @@ package dev.siaga.rules.failover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * When a city certainly accepts no writes. Inside the city: its permit has ended and every member was seen read-only, or the grace has
@@ -23,6 +24,34 @@ public final class Fence {
     public static final Duration EXPULSION = Duration.ofSeconds(15);
 
     private Fence() {}
+
+    static Optional<FailoverDecision> deleteUnfencedPods(Snapshot s) {
+        List<String> silent = toExpel(s.permit(), s.evidence(), s.now(), s.estate().timing());
+        return s.permit() instanceof Permit.Primary ended && !silent.isEmpty()
+                ? Optional.of(new FailoverDecision.Expel(silent, harmlessFrom(ended, s.estate().timing()), Reason.SILENT_MEMBERS,
+                        "the permit has ended and " + silent + " don't answer: removing their Pods, for a frozen database would accept writes when it wakes"))
+                : Optional.empty();
+    }
+
+    static FailoverDecision endPermit(Quorum.Holder h, Permit.Primary permit) {
+        return new FailoverDecision.StepDown(permit.epoch(), Reason.SUPERSEDED, h.city() + " holds epoch " + h.epoch() + ": ending this city's permit");
+    }
+
+    static Optional<FailoverDecision> awaitReadOnly(Snapshot s, Permit.Primary ended) {
+        return closed(ended, s.evidence(), s.now(), s.estate().timing())
+                ? Optional.empty()
+                : Optional.of(new FailoverDecision.Hold(Reason.FENCING, "the permit has ended: waiting until every member is seen read-only"));
+    }
+
+    static FailoverDecision release(Quorum.Holder h) {
+        return new FailoverDecision.Release(h.epoch(), Reason.PERMIT_ENDED, "the permit has ended and no member accepts writes: giving primacy back");
+    }
+
+    static FailoverDecision await(EpochRecord last, Quorum.Reachable q) {
+        Duration remaining = remaining(last, q);
+        return new FailoverDecision.AwaitFence(remaining, Reason.AWAITING_FENCE,
+                "%s lost epoch %d: it has certainly stopped accepting writes in %.1f s".formatted(last.city(), last.epoch(), remaining.toMillis() / 1000.0));
+    }
 
     /** True when this city accepts no writes under its permit's epoch, and can't again. */
     public static boolean closed(Permit permit, Evidence evidence, Instant now, Timing timing) {

@@ -59,7 +59,7 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
         boolean sealed = Sealing.couldBeCertain(s.estate(), last, answering);
         boolean awaited = s.estate().commits().synchronous() && answering.size() < living.size();
         Duration within = sealed && !s.estate().alwaysWaitForFence()
-                ? Sealing.patience(s.estate().timing()).plus(TAKE_OVER)
+                ? s.estate().timing().suspectAfter().plus(TAKE_OVER)
                 : s.estate().timing().lease().plus(awaited ? Doubt.patience(s, last) : last.fenceGrace());
         living.replaceAll((_, said) -> answered(said, last));
         // Who has sealed itself off is ranked like anybody else: what commits waited for stops nobody then.

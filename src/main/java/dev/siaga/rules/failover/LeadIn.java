@@ -16,8 +16,7 @@ import java.util.stream.Stream;
  * primary stops, and nobody has to wait until it runs again and tells where it stopped.
  */
 final class LeadIn {
-    /** More than a change of Patroni's configuration takes. A move that can't have this goes on without, and stops writes for longer. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    
 
     private static final String BY_OTHERS = "somebody else sets synchronous_standby_names";
 
@@ -34,7 +33,7 @@ final class LeadIn {
         if (passing.isPresent()) {
             // It has begun a moment ago: one look that shows less mustn't cost the move seconds without writes.
             return passing.filter(_ ->
-                            awaited.names().isPresent() && s.streams().named().compareTo(PATIENCE) < 0)
+                            awaited.names().isPresent() && s.streams().named().compareTo(timeout(s)) < 0)
                     .map(why -> new Hold(Reason.SWITCHING, "waiting a moment: " + why));
         }
         String names = Receiving.names(
@@ -52,7 +51,7 @@ final class LeadIn {
 
     /** What is added to the news of a demotion: nothing, or why writes stop for longer. */
     static String skipped(Snapshot s, Reachable q, EpochRecord record, City to) {
-        return done(s, record, to)
+        return record.hasAllCommitsIn(to, s.estate())
                 ? ""
                 : "; writes stop until this database runs again, because "
                         + lasting(s, q, record)
@@ -61,7 +60,7 @@ final class LeadIn {
     }
 
     private static Optional<String> lasting(Snapshot s, Reachable q, EpochRecord record) {
-        if (awaited(s).byPatroni()) {
+        if (awaited(s).overwritten()) {
             return Optional.of(BY_OTHERS);
         }
         if (s.estate().commits().synchronous() && !record.receipts().waits()) {
@@ -99,7 +98,7 @@ final class LeadIn {
                 .running(Member.Role.PRIMARY)
                 .map(primary -> primary.followers().caughtUp())
                 .orElse(Set.of());
-        return Stream.concat(Stream.of(to), Receiving.others(s).filter(city -> !city.equals(to)))
+        return Stream.concat(Stream.of(to), s.otherCities().filter(city -> !city.equals(to)))
                 .filter(city ->
                         Receiving.leading(q, city).filter(streaming::contains).isPresent())
                 .limit(needed(s))
@@ -112,10 +111,7 @@ final class LeadIn {
                 : 1;
     }
 
-    /** Whether the one that would be primary there has each acknowledged write, and no other one has to be asked. */
-    static boolean done(Snapshot s, EpochRecord record, City to) {
-        return record.receipts().allIn(to, Sealing.others(s.estate(), record));
-    }
+    
 
     private static Optional<FailoverDecision> proved(
             Snapshot s, Reachable q, EpochRecord record, City to, List<City> chosen) {
@@ -126,8 +122,8 @@ final class LeadIn {
                 : Optional.ofNullable(s.streams().counted().get(successor));
         if (from.filter(position -> Receiving.reached(q, record, to, position)).isEmpty()) {
             Duration most = record.receipts().waits()
-                    ? PATIENCE.plus(s.estate().timing().fenceGrace(s.evidence()))
-                    : PATIENCE;
+                    ? timeout(s).plus(s.estate().timing().fenceGrace(s.evidence()))
+                    : timeout(s);
             return s.streams().named().compareTo(most) >= 0
                     ? Optional.empty()
                     : Optional.of(new Hold(
@@ -135,7 +131,7 @@ final class LeadIn {
         }
         Receipts next = record.receipts().with(to, Set.of(successor));
         for (City city :
-                Receiving.others(s).filter(city -> !chosen.contains(city)).toList()) {
+                s.otherCities().filter(city -> !chosen.contains(city)).toList()) {
             next = next.with(city, Set.of());
         }
         return next.equals(record.receipts())
@@ -150,5 +146,10 @@ final class LeadIn {
                 .allMatch(city -> Receiving.leading(q, city)
                         .filter(record.receipts().members().getOrDefault(city, Set.of())::contains)
                         .isPresent());
+    }
+
+    /** After this time the switchover goes on without this phase, and stops writes for longer. */
+    private static Duration timeout(Snapshot s) {
+        return s.estate().engine().configurationTimeout();
     }
 }

@@ -95,29 +95,16 @@ public sealed interface Member {
     }
 
     /**
-     * Patroni answers, but does not say that PostgreSQL runs. Only some of its words prove that nothing accepts writes: a database that is
-     * stopping or restarting has not stopped yet, one that starts may become writable before Patroni looks again unless it starts as a
-     * standby, and {@code unknown} is a database that runs and that Patroni can't ask. The role is empty when Patroni names none.
-     * {@code writes}: it answered as a primary all the same. Patroni sees a second later that a database has started.
+     * The engine answers, but doesn't report a running PostgreSQL. Only some states prove that nothing accepts writes: a
+     * database that is stopping hasn't stopped yet, and one that starts may become writable, unless it starts as a standby.
+     *
+     * @param reported the engine's own word for the state
+     * @param writes it answered as a primary all the same: the engine may notice late that it has started
      */
-    record Stopped(String name, String state, Optional<Role> role, boolean writes) implements Member {
-        private static final String STOPPED = "stopped";
-        private static final String START_FAILED = "start failed";
-        private static final String CRASHED = "crashed";
-        private static final String UNKNOWN = "unknown";
-        private static final String CLONING = "creating replica";
-        private static final String INITIALIZING = "initializing new cluster";
-
-        public Stopped(String name, String state, Optional<Role> role) {
-            this(name, state, role, false);
-        }
-
-        private static final Set<String> WITHOUT_A_DATABASE =
-                Set.of("stopped", CRASHED, START_FAILED, CLONING, "initdb failed");
-
-        private static final Set<String> STARTING_SOON =
-                Set.of("starting", "stopped", "stopping", "restarting", CRASHED);
-        private static final Set<String> BROKEN = Set.of(START_FAILED, CRASHED, UNKNOWN);
+    record Stopped(String name, State state, String reported, Optional<Role> role, boolean writes) implements Member {
+        private static final Set<State> WITHOUT_A_DATABASE = Set.of(State.STOPPED, State.CRASHED, State.START_FAILED, State.CLONING, State.INIT_FAILED);
+        private static final Set<State> STARTING_SOON = Set.of(State.STARTING, State.STOPPED, State.STOPPING, State.RESTARTING, State.CRASHED);
+        private static final Set<State> BROKEN = Set.of(State.START_FAILED, State.CRASHED, State.UNRESPONSIVE);
 
         private boolean proven() {
             return WITHOUT_A_DATABASE.contains(state) || starting() && standby();
@@ -130,33 +117,33 @@ public sealed interface Member {
 
         /** It was stopped, and begins again in recovery. A database that crashed may go on as a primary. */
         boolean ended() {
-            return state.equals(STOPPED) || starting() && standby();
+            return state == State.STOPPED || starting() && standby();
         }
 
         boolean down() {
-            return stopping() || state.equals(STOPPED);
+            return stopping() || state == State.STOPPED;
         }
 
         public boolean cloning() {
-            return state.equals(CLONING);
+            return state == State.CLONING;
         }
 
         /** Patroni is making an empty database. */
         boolean initializing() {
-            return state.equals(INITIALIZING);
+            return state == State.INITIALIZING;
         }
 
         public boolean stopping() {
-            return state.equals("stopping");
+            return state == State.STOPPING;
         }
 
         /** The same one, whose database has stopped since. */
         public Stopped over() {
-            return new Stopped(name, STOPPED, role);
+            return new Stopped(name, State.STOPPED, "stopped", role, false);
         }
 
         boolean starting() {
-            return state.equals("starting");
+            return state == State.STARTING;
         }
 
         private boolean standby() {
@@ -187,7 +174,13 @@ public sealed interface Member {
     /** What may be there, though nobody has seen it: it proves nothing, and nobody waits for it to come back. */
     record Unseen(String name) implements Member {}
 
-    /** What Patroni calls the role. */
+    enum State {
+        STARTING, STOPPING, STOPPED, RESTARTING, CRASHED, START_FAILED, CLONING, INITIALIZING, INIT_FAILED,
+        /** It runs, but the engine can't query it. */
+        UNRESPONSIVE,
+        OTHER
+    }
+
     enum Role {
         PRIMARY,
         /**
@@ -201,7 +194,7 @@ public sealed interface Member {
 
     /** Whether Patroni's last try to start its database has failed. */
     default boolean failedToStart() {
-        return this instanceof Stopped s && s.state().equals(Stopped.START_FAILED);
+        return this instanceof Stopped s && s.state() == State.START_FAILED;
     }
 
     /** Whether its database has crashed, doesn't start or refuses Patroni's sessions. A full disk does any of these. */
@@ -231,7 +224,7 @@ public sealed interface Member {
     default boolean seenUp() {
         return switch (this) {
             case Running r -> r.role() == Role.PRIMARY || r.role() == Role.PROMOTING;
-            case Stopped s -> !s.proven() && (s.state().equals(Stopped.UNKNOWN) || !s.standby());
+            case Stopped s -> !s.proven() && (s.state() == State.UNRESPONSIVE || !s.standby());
             case Empty _, Gone _, Silent _, Unseen _ -> false;
         };
     }

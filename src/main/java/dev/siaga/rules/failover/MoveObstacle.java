@@ -17,7 +17,7 @@ final class MoveObstacle {
         }
         // Without it a move would skip its lead-in, and stop writes for much longer.
         if (s.evidence().settings().isEmpty()) {
-            return Optional.of("no Patroni member of this city tells its configuration");
+            return Optional.of("no %s member of this city tells its configuration".formatted(s.engineName()));
         }
         if (target == null || target.role() != Beacon.Role.STANDBY) {
             return Optional.of(to + " is not a living standby");

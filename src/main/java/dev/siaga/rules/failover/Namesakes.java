@@ -32,7 +32,7 @@ final class Namesakes {
 
     /** A city that is missing in the record is left out: it proves nothing as it is. */
     private static List<City> mayHaveIt(Snapshot s, Reachable q, Receipts now) {
-        return Receiving.others(s)
+        return s.otherCities()
                 .filter(city -> Receiving.leading(q, city).isEmpty())
                 .filter(now.members()::containsKey)
                 .toList();

@@ -9,8 +9,7 @@ import java.util.Optional;
  * promoted, and their sessions outlast that. So nobody waits until the news of the promotion has reached all cities.
  */
 public final class NextPrimary {
-    /** More than a promotion takes. Whoever needs longer is heard of in its turn. */
-    private static final Duration PROMOTION = Duration.ofSeconds(10);
+    
 
     private NextPrimary() {}
 
@@ -20,7 +19,7 @@ public final class NextPrimary {
             return Optional.empty();
         }
         return q.epoch()
-                .filter(won -> Duration.between(won.since(), s.now()).compareTo(PROMOTION) < 0)
+                .filter(won -> Duration.between(won.since(), s.now()).compareTo(s.estate().engine().promotionTimeout()) < 0)
                 .flatMap(_ -> q.holder())
                 .map(Quorum.Holder::city);
     }
@@ -32,5 +31,10 @@ public final class NextPrimary {
                         && s.evidence().running(Member.Role.PRIMARY).isEmpty()
                 ? s.evidence().running(Member.Role.PROMOTING).filter(member -> !OtherDatabase.substitutes(s, member))
                 : Optional.empty();
+    }
+
+    /** Whether another city takes the step after this decision, so that the quorum must be read again soon. */
+    public static boolean awaited(Snapshot s, FailoverDecision decision) {
+        return s.handedOver() || elsewhere(s).isPresent() || decision.awaitsAnother();
     }
 }

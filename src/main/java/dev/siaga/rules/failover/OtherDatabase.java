@@ -44,7 +44,7 @@ public final class OtherDatabase {
                 ? Optional.of(new FailoverDecision.StepDown(
                         last.epoch(),
                         Reason.OTHER_DATABASE,
-                        "this city's Patroni has a new database in the place of the estate's: giving up primacy"))
+                        "this city's %s has a new database in the place of the estate's: giving up primacy".formatted(s.engineName())))
                 : Optional.empty();
     }
 
@@ -53,7 +53,7 @@ public final class OtherDatabase {
      * rewind fails.
      */
     static Optional<FailoverDecision> keptApart(Snapshot s, Reachable q, Holder h) {
-        if (!runsHere(s) || !differsFromHolder(q, s.evidence().systemIdentifier())) {
+        if (!differsHere(s, q)) {
             return Optional.empty();
         }
         String why = "this city runs another database than the estate's";
@@ -61,8 +61,7 @@ public final class OtherDatabase {
                 s.evidence().settings().isEmpty() || s.evidence().standsBy()
                         ? new Hold(
                                 Reason.OTHER_DATABASE,
-                                "%s: delete its Patroni cluster with the data, and install it again as a standby of %s"
-                                        .formatted(why, h.city()))
+                                "%s: delete its %s cluster with the data, and install it again as a standby of %s".formatted(why, s.engineName(), h.city()))
                         : new FailoverDecision.Follow(
                                 h.city(),
                                 Estate.Upstream.NOWHERE,
@@ -101,6 +100,11 @@ public final class OtherDatabase {
                 && q.epoch()
                         .filter(last -> substitutes(last, member.systemIdentifier(), member.position()))
                         .isPresent();
+    }
+
+    /** Whether this city's database is neither the one of the epoch's record, nor the one of the primary city. */
+    static boolean differsHere(Snapshot s, Reachable q) {
+        return s.currentRecord(q).isPresent() && runsHere(s) && differsFromHolder(q, s.evidence().systemIdentifier());
     }
 
     static boolean runsHere(Snapshot s) {

@@ -20,11 +20,7 @@ import java.util.Set;
  * acknowledged write is lost. Each half has a time limit, after which the old primary goes on.
  */
 final class PlannedMove {
-    /**
-     * How long a clean demotion may take before it is called off: a walsender that won't end can hold it up, and the
-     * last writes may be only with the member that was primary, so that nothing is handed over before it runs again.
-     */
-    static final Duration DEMOTION = Duration.ofSeconds(20);
+    
 
     /** For how long, after the holder has stopped, nobody but the successor may take over. */
     static final Duration RIGHT_OF_WAY = Duration.ofSeconds(10);
@@ -89,8 +85,10 @@ final class PlannedMove {
     }
 
     /** What the holder does once it has written down its successor. */
-    static FailoverDecision underway(
-            Snapshot s, Evidence.Observed seen, EpochRecord record, EpochRecord.Handover move) {
+    static FailoverDecision underway(Snapshot s, Quorum.Reachable q) {
+        Evidence seen = s.evidence();
+        EpochRecord record = q.holdersRecord().orElseThrow();
+        EpochRecord.Handover move = q.openHandover().orElseThrow();
         if (tooLong(s, move)) {
             return goesOn(
                     record,
@@ -99,7 +97,7 @@ final class PlannedMove {
                             .formatted(Duration.between(move.at(), s.now()).toSeconds()));
         }
         if (promoted(s, record)) {
-            return goesOn(record, move, "Patroni has promoted a member of this city meanwhile");
+            return goesOn(record, move, s.engineName() + " has promoted a member of this city meanwhile");
         }
         if (!seen.standsBy()) {
             return seen.running(Member.Role.PRIMARY).isPresent()
@@ -133,6 +131,30 @@ final class PlannedMove {
                 : waits;
     }
 
+    static Optional<FailoverDecision> abortWithoutPermit(Quorum.Reachable q, Quorum.Holder h) {
+        return q.openHandover().map(_ -> new CallOff(h.epoch(), Reason.SWITCHOVER_CALLED_OFF,
+                "the permit has vanished in the middle of a planned move: this city goes on as primary"));
+    }
+
+    static Optional<FailoverDecision> finishAfterPermit(Snapshot s, Quorum.Reachable q, Permit.Primary permit) {
+        return q.openHandover()
+                .filter(_ -> permit.closed() && Fence.seenClosed(permit, s.evidence(), s.estate().timing()))
+                .flatMap(move -> ended(s, q.epoch().orElseThrow(), move));
+    }
+
+    static Optional<FailoverDecision> awaitFinalLsn(Snapshot s, Quorum.Reachable q) {
+        return q.openHandover().flatMap(move -> untold(s, q.epoch().orElseThrow(), move));
+    }
+
+    static FailoverDecision handOver(Quorum.Holder h) {
+        return new FailoverDecision.Release(h.epoch(), Reason.SWITCHING, "this city stands by under its own epoch: handing primacy over");
+    }
+
+    /** Whether only the target of a switchover may win the next epoch. */
+    static boolean reservesEpoch(Quorum.Reachable q, EpochRecord last) {
+        return last.heir().isPresent() && q.holderGoneFor().compareTo(RIGHT_OF_WAY) <= 0;
+    }
+
     private static CallOff goesOn(EpochRecord record, EpochRecord.Handover move, String why) {
         return new CallOff(
                 record.epoch(),
@@ -153,7 +175,7 @@ final class PlannedMove {
      * drift: a permit to stand by would then guard a primary, and for good. Nor is it one when a member was promoted
      * meanwhile: the successor doesn't have that timeline, and would begin another of the same number.
      */
-    static Optional<FailoverDecision> ended(Snapshot s, EpochRecord record, EpochRecord.Handover move) {
+    private static Optional<FailoverDecision> ended(Snapshot s, EpochRecord record, EpochRecord.Handover move) {
         boolean standsBy = s.evidence().standsBy()
                 && s.evidence().certainlyReadOnly()
                 && !promoted(s, record)
@@ -171,7 +193,7 @@ final class PlannedMove {
      * Waits while nobody could tell the successor enough, as after a restart of the operator in the middle of the move:
      * what is handed over now would be a failover. Empty once it can be told, or has taken too long.
      */
-    static Optional<FailoverDecision> untold(Snapshot s, EpochRecord record, EpochRecord.Handover move) {
+    private static Optional<FailoverDecision> untold(Snapshot s, EpochRecord record, EpochRecord.Handover move) {
         return s.tellsEnough(record) || tooLong(s, move)
                 ? Optional.empty()
                 : Optional.of(new Hold(
@@ -204,7 +226,8 @@ final class PlannedMove {
                 && s.completeSoon()
                 && s.quorum() instanceof Quorum.Reachable q
                 && q.beacons().containsKey(move.to());
-        return Duration.between(move.at(), s.now()).compareTo(stopped ? DEMOTION.multipliedBy(2) : DEMOTION) > 0;
+        Duration timeout = s.estate().engine().demotionTimeout().multipliedBy(stopped ? 2 : 1);
+return Duration.between(move.at(), s.now()).compareTo(timeout) > 0;
     }
 
     /**
@@ -212,7 +235,7 @@ final class PlannedMove {
      * lost before it could say where it stopped: then the move is a failover like any other.
      */
     static Optional<FailoverDecision> vacancy(Snapshot s, Quorum.Reachable q, EpochRecord last) {
-        if (last.heir().isEmpty() || q.holderGoneFor().compareTo(RIGHT_OF_WAY) > 0) {
+        if (!reservesEpoch(q, last)) {
             return Optional.empty();
         }
         City to = last.heir().get();
@@ -221,7 +244,7 @@ final class PlannedMove {
         }
         return Optional.of(CandidateRanking.rank(s.estate(), last, q.beacons().values()).stream()
                 .filter(b -> b.city().equals(to) && leaderHas(s, b, last))
-                .filter(_ -> !LeadIn.done(s, last, to) || ledByWhoHasAll(s, last))
+                .filter(_ -> !last.hasAllCommitsIn(to, s.estate()) || ledByWhoHasAll(s, last))
                 .findFirst()
                 .<FailoverDecision>map(b -> new Contend(
                         last.epoch() + 1,

@@ -1,9 +1,6 @@
 package dev.siaga.rules.failover;
 
 import java.time.Duration;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Whether a promotion that outlives its lock is ended before any other city may be promoted, even when the operator is dead. Patroni doesn't do
@@ -26,28 +23,4 @@ public sealed interface PromotionCover {
 
     /** No member told its configuration yet. */
     record Unknown() implements PromotionCover {}
-
-    /** The name of the samples' hook, and for how long it lets a lock go without a renewal. */
-    Pattern HOOK = Pattern.compile("guard-promotion\\S*\\s.*--after[ =](\\d{1,6})(\\s|$)");
-
-    /** From the end of that time to the signal: the hook looks every half second, and waits a second for an answer. */
-    Duration HOOKS_TURN = Duration.ofSeconds(2);
-
-    /** Judges by Patroni's configuration; what an immediate stop takes is part of the grace. */
-    static PromotionCover of(Evidence evidence, Timing timing) {
-        if (timing.watchdogRequired()) {
-            return new Watchdog();
-        }
-        if (evidence.settings().isEmpty()) {
-            return new Unknown();
-        }
-        Duration most = timing.fenceGrace(evidence).minus(timing.stopMargin()).minus(HOOKS_TURN);
-        Optional<Duration> after = evidence.settings()
-                .flatMap(settings -> settings.scripts().prePromote())
-                .map(HOOK::matcher)
-                .filter(Matcher::find)
-                .map(found -> Duration.ofSeconds(Long.parseLong(found.group(1))));
-        return after.<PromotionCover>map(time -> time.compareTo(most) > 0 ? new TooSlow(time, most) : new Hook(time))
-                .orElseGet(() -> new NoHook(most));
-    }
 }

@@ -64,6 +64,16 @@ public sealed interface Quorum {
                     .orElse(record));
         }
 
+        /** The record of the holder's epoch. */
+        public Optional<EpochRecord> holdersRecord() {
+            return holder.flatMap(h -> epoch.filter(record -> record.epoch() == h.epoch()));
+        }
+
+        /** The switchover that the holder has begun. */
+        Optional<EpochRecord.Handover> openHandover() {
+            return holdersRecord().flatMap(EpochRecord::handover).filter(EpochRecord.Handover::open);
+        }
+
         /** Whether the holder says that it accepts writes. */
         public boolean holderWrites() {
             return holdersRole().filter(Beacon.Role.PRIMARY::equals).isPresent();

@@ -17,6 +17,9 @@ import java.util.Optional;
 public record ReadinessCourse(Readiness told, Instant leftNormal, Optional<Instant> betterSince) {
     private static final String ENDED = "a moment ago: ";
 
+    /** A switchover that stops writes for longer is in trouble. */
+    private static final Duration SWITCHOVER_OUTAGE = Duration.ofSeconds(10);
+
     public static ReadinessCourse at(Readiness readiness, Instant now) {
         return new ReadinessCourse(readiness, now, Optional.empty());
     }
@@ -27,7 +30,7 @@ public record ReadinessCourse(Readiness told, Instant leftNormal, Optional<Insta
      * the start of an operator.
      */
     public ReadinessCourse seen(Snapshot s, Duration calmAfter) {
-        if (s.quorum().untried() || PlannedPause.lasts(s)) {
+        if (s.quorum().untried() || inSwitchover(s)) {
             return this;
         }
         Readiness readiness = Readiness.of(s);
@@ -60,5 +63,17 @@ public record ReadinessCourse(Readiness told, Instant leftNormal, Optional<Insta
                 .map(reason -> better.reasons().contains(reason) ? reason : ENDED + reason)
                 .toList();
         return new Readiness(told.level(), reasons);
+    }
+
+    /** Whether a move has just begun, and its successor doesn't write yet. */
+    static boolean inSwitchover(Snapshot s) {
+        return s.quorum() instanceof Quorum.Reachable q
+                && q.epoch()
+                        .flatMap(EpochRecord::handover)
+                        // The clock of the city that began it may be ahead of this one.
+                        .filter(move ->
+                                Duration.between(move.at(), s.now()).abs().compareTo(SWITCHOVER_OUTAGE) < 0)
+                        .filter(move -> move.open() || move.stopped() && q.holds(move.to()) && q.holderLacksPrimary())
+                        .isPresent();
     }
 }

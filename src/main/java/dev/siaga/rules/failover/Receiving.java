@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * For whom commits wait, and what the record says of it. PostgreSQL is told one member in each other city, the one that leads there, also where a city stands by: a new
@@ -65,13 +64,13 @@ final class Receiving {
 
     /** With {@code onReplicasLost: Wait} commits go on waiting, also while no failover can count on that. */
     private static boolean keepsWaiting(Snapshot s, Evidence.Awaited awaited) {
-        return s.estate().commits() == Estate.Commits.WAIT && !awaited.byPatroni();
+        return s.estate().commits() == Estate.Commits.WAIT && !awaited.overwritten();
     }
 
     /** Who is to be counted from now on is written down before. */
     private static Optional<FailoverDecision> grown(Snapshot s, Reachable q, EpochRecord record) {
         Receipts next = record.receipts();
-        for (City city : others(s).toList()) {
+        for (City city : s.otherCities().toList()) {
             Optional<String> name = leading(q, city);
             boolean another = name.isPresent()
                     && next.members().containsKey(city)
@@ -95,7 +94,7 @@ final class Receiving {
                 .map(Evidence.Settings::awaited)
                 .filter(awaited -> awaited.names().isEmpty() || !startsSoon(s))
                 .flatMap(awaited -> keepsWaiting(s, awaited)
-                                || s.estate().commits().synchronous() && apart(s, q) && !awaited.byPatroni()
+                                || s.estate().commits().synchronous() && apart(s, q) && !awaited.overwritten()
                         ? named(s, q, Receipts.NONE, awaited).filter(_ -> !moving || !awaited.ours())
                         : released(awaited));
     }
@@ -115,7 +114,7 @@ final class Receiving {
 
     /** Whether a failover is to count on the commits. */
     static boolean wanted(Snapshot s, Reachable q, Evidence.Awaited awaited) {
-        return wanted(s, q) && !awaited.byPatroni();
+        return wanted(s, q) && !awaited.overwritten();
     }
 
     private static boolean wanted(Snapshot s, Reachable q) {
@@ -143,7 +142,7 @@ final class Receiving {
     private static Optional<FailoverDecision> named(Snapshot s, Reachable q, Receipts now, Evidence.Awaited awaited) {
         int needed = Receipts.needed(s.estate().cities().size());
         boolean serves = s.evidence().running(Member.Role.PRIMARY).isPresent();
-        List<String> all = others(s)
+        List<String> all = s.otherCities()
                 .filter(city -> !now.out(city))
                 .flatMap(city -> named(q, now, city).stream())
                 // A member of this city would acknowledge commits under such a name.
@@ -192,7 +191,7 @@ final class Receiving {
             return Optional.empty(); // the second one may be in a city that would be taken for out
         }
         Receipts next = record.receipts();
-        for (City city : others(s).toList()) {
+        for (City city : s.otherCities().toList()) {
             Optional<String> alone = leading(q, city)
                     .filter(name -> s.streams().counted().containsKey(name))
                     .filter(name ->
@@ -200,7 +199,7 @@ final class Receiving {
             next = alone.isPresent() ? next.with(city, Set.of(alone.get())) : next;
         }
         Receipts known = next;
-        List<City> counted = others(s)
+        List<City> counted = s.otherCities()
                 .filter(known::proved)
                 .filter(city ->
                         known.members().get(city).stream().anyMatch(s.streams().counted()::containsKey))
@@ -210,12 +209,12 @@ final class Receiving {
                 && counted.stream()
                         .allMatch(city ->
                                 reached(q, record, city, s.streams().settled().get()));
-        for (City city : others(s).filter(city -> !counted.contains(city)).toList()) {
+        for (City city : s.otherCities().filter(city -> !counted.contains(city)).toList()) {
             boolean away =
                     named(q, known, city).filter(s.streams().lately()::contains).isEmpty();
             next = settled && away ? next.with(city, Set.of()) : next;
         }
-        boolean whole = others(s).allMatch(next.members()::containsKey);
+        boolean whole = s.otherCities().allMatch(next.members()::containsKey);
         Receipts last = next.waiting(next.waits() || whole);
         return last.equals(record.receipts())
                 ? Optional.empty()
@@ -237,7 +236,5 @@ final class Receiving {
         return Optional.of(new WriteReceipts(record.epoch(), next, Reason.COMMITS_AWAITED, why));
     }
 
-    static Stream<City> others(Snapshot s) {
-        return s.estate().cities().stream().filter(city -> !city.equals(s.self()));
-    }
+    
 }

@@ -238,7 +238,7 @@ final class Rejoin {
                 ? Optional.of(new FailoverDecision.CloneAnew(
                         h.epoch(),
                         Reason.NO_DATA,
-                        "no member of this city has data, and Patroni waits for one: the first clones " + h.city()))
+                        "no member of this city has data, and %s waits for one: the first clones %s".formatted(s.engineName(), h.city())))
                 : Optional.empty();
     }
 

@@ -75,7 +75,7 @@ final class RemovedWal {
         Beacon own = q.beacons().get(s.self());
         return own != null
                 && own.showsLog()
-                && Receiving.others(s)
+                && s.otherCities()
                                 .flatMap(city -> Stream.ofNullable(q.beacons().get(city)))
                                 .filter(b -> b.role() == Beacon.Role.STANDBY && b.canBePromoted())
                                 .filter(b -> b.permitEpoch() == last.epoch())

@@ -7,7 +7,6 @@ import dev.siaga.rules.failover.FailoverDecision.TellSeal;
 import dev.siaga.rules.failover.FailoverDecision.WriteReceipts;
 import dev.siaga.rules.failover.Quorum.Reachable;
 import dev.siaga.rules.words.City;
-import dev.siaga.rules.words.Longer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +21,12 @@ import java.util.stream.Collectors;
  * dies, moves nothing.
  */
 final class Sealing {
-    private static final int RENEWALS = 3;
-    private static final Duration LEAST = Duration.ofSeconds(3);
+    
 
     private Sealing() {}
 
-    /** How long the holder may not be heard of before it is suspected. */
-    static Duration patience(Timing timing) {
-        Duration renewals = timing.renewEvery().multipliedBy(RENEWALS);
-        return Longer.of(renewals, LEAST);
+    static boolean isUnderWay(Snapshot s, Reachable q, EpochRecord last) {
+        return decide(s, q, last).isPresent();
     }
 
     /** Empty where the fence decides, as it does when too few cities can seal. */
@@ -104,7 +100,7 @@ final class Sealing {
 
     /** That costs nobody anything while the holder can't be reached, so it begins before anybody is sure. */
     private static Optional<FailoverDecision> stopReceiving(Snapshot s, Reachable q, EpochRecord last) {
-        Duration soon = s.estate().timing().renewEvery().multipliedBy(RENEWALS - 1);
+        Duration soon = s.estate().timing().renewEvery().multipliedBy(Timing.MISSED_RENEWALS - 1);
         boolean due = q.holder().isEmpty() || last.receipts().suspected() || silentFor(s, soon);
         if (!due || last.city().equals(s.self()) || !s.evidence().standsBy()) {
             return Optional.empty();
@@ -118,7 +114,7 @@ final class Sealing {
     private static Optional<FailoverDecision> advance(
             Snapshot s, Reachable q, EpochRecord last, boolean stopped, boolean lost) {
         if (!last.receipts().suspected()) {
-            boolean due = stopped || silentFor(s, patience(s.estate().timing()));
+            boolean due = stopped || silentFor(s, s.estate().timing().suspectAfter());
             return !lost
                     ? Optional.empty()
                     : Optional.of(
@@ -137,7 +133,7 @@ final class Sealing {
             return abstains.map(
                     why -> said ? new TellSeal(last.epoch(), Reason.YIELDING, why) : new Hold(Reason.YIELDING, why));
         }
-        if (CityReport.replays(s, last)) {
+        if (replays(s, last)) {
             return Optional.of(
                     hold(last, "this city's database may still replay its own WAL, so it can't say yet what it has"));
         }
@@ -182,7 +178,7 @@ final class Sealing {
     /** Whether these cities have each write that was acknowledged, once all of them have sealed themselves off. */
     static boolean couldBeCertain(Estate estate, EpochRecord last, Set<City> living) {
         Map<City, Seal> seals = living.stream().collect(Collectors.toMap(city -> city, city -> expected(last, city)));
-        return last.receipts().waits() && last.receipts().coveredBy(seals, others(estate, last));
+        return last.receipts().waits() && last.receipts().coveredBy(seals, estate.others(last.city()));
     }
 
     /** The seal of another city than the holder's, if all its members work. */
@@ -191,11 +187,7 @@ final class Sealing {
         return new Seal(last.epoch(), receipts.suspicions(), receipts.members().getOrDefault(city, Set.of()), false);
     }
 
-    static List<City> others(Estate estate, EpochRecord last) {
-        return estate.cities().stream()
-                .filter(city -> !city.equals(last.city()))
-                .toList();
-    }
+    
 
     private static Optional<FailoverDecision> choose(Snapshot s, EpochRecord last, Answers told, boolean stopped) {
         Beacon furthest = told.furthest();
@@ -227,5 +219,20 @@ final class Sealing {
 
     private static Hold hold(EpochRecord last, String why) {
         return new Hold(Reason.HOLDER_SUSPECTED, last.city() + " is suspected: " + why);
+    }
+
+    /**
+     * Whether the member that a standby city would promote may have received more than it reports. An old primary
+     * replays all its WAL before it answers.
+     */
+    static boolean replays(Snapshot s, EpochRecord last) {
+        return last.receipts().waits()
+                && !last.city().equals(s.self())
+                && s.evidence().standsBy()
+                && s.evidence()
+                        .designated()
+                        .map(Member::name)
+                        .filter(s.starts().replaying()::contains)
+                        .isPresent();
     }
 }

@@ -15,7 +15,11 @@ final class ServicesDown {
     private ServicesDown() {}
 
     /** Closes or opens writes, where they stand otherwise than they should. */
-    static Optional<FailoverDecision> writes(
+    static Optional<FailoverDecision> writes(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
+        return s.evidence().settings().flatMap(settings -> writes(s, q, h, settings));
+    }
+
+    private static Optional<FailoverDecision> writes(
             Snapshot s, Quorum.Reachable q, Quorum.Holder h, Evidence.Settings settings) {
         boolean close = readOnly(s) && down(s, q);
         return switch (settings.writes()) {
@@ -51,10 +55,11 @@ final class ServicesDown {
     }
 
     /** What is said while nothing is done. */
-    static FailoverDecision serve(Snapshot s, Quorum.Reachable q, EpochRecord record) {
-        if (!down(s, q)) {
-            return serving(record.epoch());
+    static FailoverDecision serve(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
+        if (q.holdersRecord().isEmpty() || !down(s, q)) {
+            return new Serve(h.epoch(), Reason.SERVING, "this city is primary under epoch " + h.epoch());
         }
+        EpochRecord record = q.holdersRecord().get();
         if (readOnly(s)) {
             Evidence.Writes writes =
                     s.evidence().settings().map(Evidence.Settings::writes).orElse(Evidence.Writes.OPEN);
@@ -75,9 +80,7 @@ final class ServicesDown {
                 record.epoch(), Reason.SERVICES_DOWN, "all services of this city are down: " + obstacles(s, q, record));
     }
 
-    static FailoverDecision serving(long epoch) {
-        return new Serve(epoch, Reason.SERVING, "this city is primary under epoch " + epoch);
-    }
+    
 
     /** A city that isn't primary any more must not refuse writes when it becomes primary again. */
     static Optional<FailoverDecision> leftClosed(Snapshot s) {

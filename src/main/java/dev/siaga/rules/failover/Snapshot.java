@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Everything one decision is made from. {@code now} is this operator's clock, compared only with permits of the same city. {@code unsound}
@@ -73,7 +74,7 @@ public record Snapshot(
     public boolean tellsEnough(EpochRecord record) {
         return complete()
                 || record.successor()
-                                .filter(to -> LeadIn.done(this, record, to))
+                                .filter(to -> record.hasAllCommitsIn(to, estate))
                                 .isPresent()
                         && lastPrimary
                                 .filter(last -> last.timeline() == record.timeline())
@@ -112,7 +113,7 @@ public record Snapshot(
     public long knownEpoch() {
         return quorum instanceof Quorum.Reachable q
                 ? Math.max(
-                        Adoption.knownEpoch(this, q),
+                        highestEpochReported(q),
                         q.epoch().map(EpochRecord::epoch).orElse(0L))
                 : highestEpoch;
     }
@@ -144,14 +145,29 @@ public record Snapshot(
         return successor().filter(self::equals).isPresent();
     }
 
+    /** The highest epoch that any city reports. If the quorum's own is lower, the quorum has lost data. */
+    public long highestEpochReported(Quorum.Reachable q) {
+        return q.beacons().values().stream().mapToLong(Beacon::highestEpoch).reduce(Math.max(highestEpoch, permit.epoch()), Math::max);
+    }
+
+    /** The record of the holder's epoch, unless a city reports a later epoch. */
+    public Optional<EpochRecord> currentRecord(Quorum.Reachable q) {
+        return q.holdersRecord().filter(last -> highestEpochReported(q) <= last.epoch());
+    }
+
+    public Stream<City> otherCities() {
+        return estate.others(self).stream();
+    }
+
+    public String engineName() {
+        return estate.engine().name();
+    }
+
     private Optional<City> successor() {
         return quorum instanceof Quorum.Reachable q ? q.epoch().flatMap(EpochRecord::successor) : Optional.empty();
     }
 
-    /** Whether the step after this decision is another city's, and is to be seen as soon as it is taken. */
-    public boolean awaitsAnother(FailoverDecision decision) {
-        return handedOver() || NextPrimary.elsewhere(this).isPresent() || decision.awaitsAnother();
-    }
+    
 
     private static boolean leads(Member.Running member) {
         return member.role() == Member.Role.PRIMARY

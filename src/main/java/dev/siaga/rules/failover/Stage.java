@@ -1,14 +1,11 @@
 package dev.siaga.rules.failover;
 
 import dev.siaga.rules.failover.FailoverDecision.Contend;
-import dev.siaga.rules.failover.FailoverDecision.Hold;
-import dev.siaga.rules.failover.FailoverDecision.MarkStandby;
-import dev.siaga.rules.failover.FailoverDecision.Release;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a city is about while primacy moves, as its decision says. */
+/** What a city is about while primacy moves, as its state says. */
 public enum Stage {
     /** The holder has no primary, and its own Patroni may yet bring one back. */
     DATABASE_DOWN(Part.OLD),
@@ -58,29 +55,30 @@ public enum Stage {
      *
      * @param won whether this city has won an epoch, and its primary is yet to be seen
      */
-    public static Optional<Stage> of(FailoverDecision decision, Permit permit, boolean won) {
+    public static Optional<Stage> of(RuleResult result, boolean won) {
+        FailoverDecision decision = result.decision();
+        // These acts are the first step of the next stage.
         return switch (decision) {
-            case FailoverDecision.Serve _, FailoverDecision.CloseWrites _ -> Optional.empty();
-            case FailoverDecision.OpenWrites _, FailoverDecision.Note _ -> Optional.empty();
-            case FailoverDecision.CallOff _ -> Optional.empty();
-            case FailoverDecision.AllowRewind _ -> Optional.empty();
-            case FailoverDecision.AwaitDiscard waiting -> of(waiting.held(), permit, won);
-            case FailoverDecision.AwaitFence _ -> Optional.of(AWAIT_FENCE);
-            case FailoverDecision.AwaitReceipts _ -> Optional.empty();
-            case FailoverDecision.WriteReceipts w ->
-                w.reason() == Reason.HOLDER_SUSPECTED ? Optional.of(CHOOSE) : Optional.empty();
-            case FailoverDecision.StopReceiving _, FailoverDecision.TellSeal _ -> Optional.of(CHOOSE);
             case Contend _ -> Optional.of(ELECT);
-            case FailoverDecision.Promote _ -> Optional.of(PROMOTE);
             case FailoverDecision.Demote _ -> Optional.of(DEMOTE);
             case FailoverDecision.StepDown _, FailoverDecision.Expel _ -> Optional.of(STOP);
-            case Release release -> Optional.of(release.reason() == Reason.SWITCHING ? DEMOTE : STOP);
-            case MarkStandby mark -> Optional.of(mark.reason() == Reason.SWITCHING ? DEMOTE : FOLLOW);
-            case FailoverDecision.Follow _, FailoverDecision.Reclone _ -> Optional.of(FOLLOW);
-            case FailoverDecision.CloneAnew _ -> Optional.of(FOLLOW);
-            case FailoverDecision.NameLeader _, FailoverDecision.Reinitialize _, FailoverDecision.Restart _ ->
-                Optional.empty();
-            case Hold hold -> hold.reason().holding().stage(permit, won);
+            default -> of(result.state(), decision.reason(), won);
+        };
+    }
+
+    private static Optional<Stage> of(CityState state, Reason reason, boolean won) {
+        return switch (state) {
+            case CityState.Primary _ -> Optional.of(DEMOTE).filter(_ -> reason == Reason.SWITCHING);
+            case CityState.SwitchingOver _, CityState.HandingOver _ -> Optional.of(DEMOTE);
+            case CityState.PrimaryDown _ -> Optional.of(won ? PROMOTE : DATABASE_DOWN);
+            case CityState.NoQuorum _ -> Optional.of(CUT_OFF);
+            case CityState.Fencing _, CityState.Superseded _ -> Optional.of(reason == Reason.SWITCHING ? DEMOTE : STOP);
+            case CityState.AwaitingFence _ -> Optional.of(AWAIT_FENCE);
+            case CityState.PrimarySuspected _ -> Optional.of(reason == Reason.FENCING ? STOP : CHOOSE);
+            case CityState.Electing _ -> Optional.of(reason == Reason.CATCHING_UP ? CATCH_UP : CHOOSE);
+            case CityState.EpochAcquired _, CityState.Promoting _ -> Optional.of(PROMOTE);
+            case CityState.Rejoining _, CityState.BecomingStandby _ -> Optional.of(FOLLOW);
+            case CityState.Adopting _, CityState.QuorumOutdated _, CityState.Detached _, CityState.Standby _ -> Optional.empty();
         };
     }
 }

@@ -22,7 +22,7 @@ final class StandbyLeader {
                         .map(member -> new FailoverDecision.NameLeader(
                                 member.name(),
                                 Reason.FOLLOWING,
-                                "Patroni has chosen nobody to lead this standby city: naming " + member.name()))
+                                s.engineName() + " has chosen nobody to lead this standby city: naming " + member.name()))
                 : Optional.empty();
     }
 }

@@ -19,7 +19,12 @@ public enum Standstill {
         if (!(decision instanceof Hold hold) || !(seen.quorum() instanceof Quorum.Reachable quorum)) {
             return NOTHING;
         }
-        Standstill lasting = hold.reason().standstill();
+        Standstill lasting = switch (hold.reason()) {
+            case ADOPTION_AWAITS_CITIES, ADOPTION_AWAITS_PRIMARY, OTHER_DATABASE, TWO_PRIMARIES -> GUARD;
+            case DRY_RUN, NO_CANDIDATE, NO_SUCCESSOR, PAUSED, QUORUM_WIPED, STALE_VIEW, YIELDING -> WRITES;
+            case RECOVERY_POINT_EXCEEDED -> WRITES_BY_POLICY;
+            default -> NOTHING;
+        };
         return switch (lasting) {
             case NOTHING -> NOTHING;
             case GUARD -> unguarded(seen, quorum);

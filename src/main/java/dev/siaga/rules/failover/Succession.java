@@ -1,53 +1,23 @@
 package dev.siaga.rules.failover;
 
-import dev.siaga.rules.failover.FailoverDecision.AwaitFence;
 import dev.siaga.rules.failover.FailoverDecision.Contend;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
 import dev.siaga.rules.failover.Quorum.Reachable;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Who is primary next, while no city is: nobody before the last one has certainly stopped, and then the best candidate. */
+/** Chooses the next primary city, after the last one is fenced. */
 final class Succession {
     private Succession() {}
 
-    static FailoverDecision decide(Snapshot s, Reachable q) {
-        if (q.setBack()) {
-            return Adoption.afterSetBack();
-        }
-        return q.epoch()
-                .filter(last -> !Unguarded.since(last, s, q) && last.epoch() >= Adoption.knownEpoch(s, q))
-                .map(last -> next(s, q, last))
-                .orElseGet(() -> Adoption.decide(s, q));
+    static Optional<FailoverDecision> awaitHeartbeats(Reachable q) {
+        return q.view() == Quorum.View.CATCHING_UP
+                ? Optional.of(new Hold(Reason.STALE_VIEW, "this city has just come in touch with the quorum: waiting until the others have spoken since"))
+                : Optional.empty();
     }
 
-    private static FailoverDecision next(Snapshot s, Reachable q, EpochRecord last) {
-        Optional<FailoverDecision> sealing =
-                PlannedMove.vacancy(s, q, last).isPresent() ? Optional.empty() : Sealing.decide(s, q, last);
-        return sealing.orElseGet(() -> fenced(s, q, last));
-    }
-
-    private static FailoverDecision fenced(Snapshot s, Reachable q, EpochRecord last) {
-        List<Beacon> candidates =
-                CandidateRanking.rank(s.estate(), last, q.beacons().values());
-        Duration remaining = last.city().equals(s.self()) ? Duration.ZERO : Fence.remaining(last, q);
-        if (remaining.isPositive()) {
-            return new AwaitFence(
-                    remaining,
-                    Reason.AWAITING_FENCE,
-                    "%s lost epoch %d: it has certainly stopped accepting writes in %.1f s"
-                            .formatted(last.city(), last.epoch(), remaining.toMillis() / 1000.0));
-        }
-        if (q.view() == Quorum.View.CATCHING_UP) {
-            return new Hold(
-                    Reason.STALE_VIEW,
-                    "this city has just come in touch with the quorum: waiting until the others have spoken since");
-        }
-        Optional<FailoverDecision> planned = PlannedMove.vacancy(s, q, last);
-        if (planned.isPresent()) {
-            return planned.get();
-        }
+    static FailoverDecision decide(Snapshot s, Reachable q, EpochRecord last) {
+        List<Beacon> candidates = CandidateRanking.rank(s.estate(), last, q.beacons().values());
         Optional<Beacon> first = CandidateRanking.best(s.estate(), last, candidates);
         if (first.isEmpty()) {
             return new Hold(

@@ -37,7 +37,7 @@ public sealed interface Synchrony {
     record NotWaiting(String why) implements Synchrony {}
 
     /** Patroni's own synchronous mode writes names of its own. */
-    record Patronis() implements Synchrony {}
+    record EngineManaged() implements Synchrony {}
 
     /**
      * What is known of the streams.
@@ -47,7 +47,7 @@ public sealed interface Synchrony {
      * @param namesake see {@link Synchrony#namesake}
      * @param shared see {@link Synchrony#shared}
      * @param undoing the makers that undo it, by city
-     * @param patronis whether Patroni's own synchronous mode is on in the primary's city
+     * @param engineManaged whether Patroni's own synchronous mode is on in the primary's city
      */
     record Streaming(
             Set<City> receiving,
@@ -55,7 +55,7 @@ public sealed interface Synchrony {
             Optional<String> namesake,
             Optional<String> shared,
             Map<City, String> undoing,
-            boolean patronis) {}
+            boolean engineManaged) {}
 
     /** @param counts whether a failover may count on what other cities have */
     static Synchrony of(List<City> cities, Estate.Commits wanted, boolean counts, Streaming streams) {
@@ -76,8 +76,8 @@ public sealed interface Synchrony {
                     .orElseThrow();
             return new Undone(first, streams.undoing().get(first));
         }
-        if (streams.patronis()) {
-            return new Patronis();
+        if (streams.engineManaged()) {
+            return new EngineManaged();
         }
         if (!enough) {
             return counts || wanted == Estate.Commits.WAIT ? new TooFew() : new Degraded();
@@ -97,7 +97,7 @@ public sealed interface Synchrony {
             return Optional.empty();
         }
         Optional<Evidence.Awaited> configured = s.evidence().settings().map(Evidence.Settings::awaited);
-        if (configured.isEmpty() || configured.get().byPatroni()) {
+        if (configured.isEmpty() || configured.get().overwritten()) {
             return Optional.empty();
         }
         return configured.get().names().isPresent()
@@ -110,7 +110,7 @@ public sealed interface Synchrony {
     static Optional<String> namesake(Snapshot s, Quorum.Reachable q) {
         return twice(Stream.concat(
                         s.evidence().members().stream().map(Member::name).distinct(),
-                        Receiving.others(s).flatMap(city -> Receiving.leading(q, city).stream()))
+                        s.otherCities().flatMap(city -> Receiving.leading(q, city).stream()))
                 .toList());
     }
 

@@ -5,13 +5,13 @@ import java.time.Duration;
 
 /**
  * The times a policy sets. The lease is how long primacy lasts without renewal at the quorum; the permit inside the city ends earlier by
- * the margin, which covers clock differences inside one city. {@code patroni} is the slowest timing a city's Patroni may have.
+ * the margin, which covers clock differences inside one city. {@code lock} is the slowest timing a city's engine may have.
  */
 public record Timing(
         Duration lease,
         Duration renewEvery,
         Duration margin,
-        PatroniTiming patroni,
+        LockTiming lock,
         boolean watchdogRequired,
         Duration stopMargin,
         Duration databaseDownAfter,
@@ -19,7 +19,14 @@ public record Timing(
         Duration recoveryPoint,
         Duration coolDown) {
 
+    static final int MISSED_RENEWALS = 3;
+    private static final Duration SUSPECT_AT_LEAST = Duration.ofSeconds(3);
     private static final int MOST_DOUBLINGS = 3;
+
+    /** How long the primary city may send no heartbeat before a synchronous estate suspects it. */
+    Duration suspectAfter() {
+        return Longer.of(renewEvery.multipliedBy(MISSED_RENEWALS), SUSPECT_AT_LEAST);
+    }
 
     /**
      * How long a permit lasts from the moment the keep-alive was sent: always ends before the quorum can expire the session, which
@@ -35,19 +42,15 @@ public record Timing(
     }
 
     /**
-     * The time within which Patroni itself stops accepting writes once it may not renew: with a required watchdog its ttl, within which a
-     * frozen node is reset; else one loop and two rounds of retries, and what an immediate stop takes. A renewal carries the time at which it was
-     * first tried and may be taken a round of retries later, so a loop counts as no shorter than that. Counted from the timing that was seen;
-     * while none is, from the slowest that it may have.
+     * The time within which the engine stops accepting writes once it may not renew its lock. A required watchdog resets
+     * a frozen machine within the lock's ttl. While the engine's timing is unknown, the slowest allowed one counts.
      */
     public Duration fenceGrace(Evidence evidence) {
-        PatroniTiming actual =
-                evidence.settings().map(Evidence.Settings::timing).orElse(patroni);
+        LockTiming actual =
+                evidence.settings().map(Evidence.Settings::timing).orElse(lock);
         return watchdogRequired
                 ? actual.ttl()
-                : actual.loop()
-                        .plus(actual.retryTimeout())
-                        .plus(actual.renewal())
+                : actual.demotesWithin()
                         .plus(stopMargin);
     }
 
@@ -73,38 +76,12 @@ public record Timing(
     }
 
     /**
-     * Patroni's ttl, loop_wait and retry_timeout as it goes by them: it raises what is too low. {@code direct}: it speaks to the API servers
-     * themselves ({@code bypass_api_service}).
+     * The timing of the engine's leader lock.
+     *
+     * @param demotesWithin how long a leader that may not renew the lock needs to begin its shutdown
      */
-    public record PatroniTiming(Duration ttl, Duration loopWait, Duration retryTimeout, boolean direct) {
-        private static final Duration LEAST_TTL = Duration.ofSeconds(20);
-        private static final Duration LEAST_LOOP_WAIT = Duration.ofSeconds(1);
-        private static final Duration LEAST_RETRY_TIMEOUT = Duration.ofSeconds(3);
-
-        public PatroniTiming {
-            ttl = Longer.of(ttl, LEAST_TTL);
-            loopWait = Longer.of(loopWait, LEAST_LOOP_WAIT);
-            retryTimeout = Longer.of(retryTimeout, LEAST_RETRY_TIMEOUT);
-        }
-
-        public PatroniTiming(Duration ttl, Duration loopWait, Duration retryTimeout) {
-            this(ttl, loopWait, retryTimeout, false);
-        }
-
-        /** From the time that a renewal carries to the next loop. */
-        private Duration loop() {
-            return Longer.of(loopWait, direct ? retryTimeout.multipliedBy(2) : retryTimeout);
-        }
-
-        /**
-         * How long Patroni tries to renew before it gives up. One that speaks to the API servers themselves may ask for their list before and after,
-         * and give each of these as long.
-         */
-        private Duration renewal() {
-            return direct ? retryTimeout.multipliedBy(3) : retryTimeout;
-        }
-
-        public boolean slowerThan(PatroniTiming bound) {
+    public record LockTiming(Duration ttl, Duration loopWait, Duration retryTimeout, Duration demotesWithin) {
+        public boolean slowerThan(LockTiming bound) {
             return ttl.compareTo(bound.ttl) > 0
                     || loopWait.compareTo(bound.loopWait) > 0
                     || retryTimeout.compareTo(bound.retryTimeout) > 0;

@@ -8,32 +8,44 @@ import dev.siaga.rules.failover.Quorum.Reachable;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a city does that holds primacy while its Patroni is still a standby cluster. */
+/** The steps from winning an epoch to running the primary. */
 final class Unpromoted {
     /** An operator that starts in the middle of a failover must not give the epoch back for that alone (I5). */
-    static final Hold AWAITS_CHECK =
+    private static final Hold AWAITS_CHECK =
             new Hold(Reason.FENCE_UNSOUND, "this city's promotion waits: " + Soundness.UNCHECKED);
 
     private Unpromoted() {}
 
-    static FailoverDecision decide(Snapshot s, Reachable q, Holder h, Optional<EpochRecord> record) {
-        boolean readOnly = s.evidence().certainlyReadOnly();
-        if (readOnly && Soundness.unchecked(s.unsound())) {
-            return AWAITS_CHECK;
+    static Optional<FailoverDecision> awaitFenceCheck(Snapshot s) {
+        return Soundness.unchecked(s.unsound()) ? Optional.of(AWAITS_CHECK) : Optional.empty();
+    }
+
+    static Optional<FailoverDecision> releaseIfIneligible(Snapshot s, Holder h) {
+        return s.unsound().map(why -> new FailoverDecision.Release(h.epoch(), Reason.FENCE_UNSOUND, "this city may not hold primacy: " + why));
+    }
+
+    static FailoverDecision writePermit(Holder h) {
+        return new Promote(h.epoch(), Reason.EPOCH_WON, "epoch " + h.epoch() + " is won: writing the permit, then promoting");
+    }
+
+    /** A promotion can be stopped only while no member may have begun it. */
+    static Optional<FailoverDecision> stop(Snapshot s, Reachable q, Holder h) {
+        if (!s.evidence().certainlyReadOnly()) {
+            return Optional.empty();
         }
-        if (readOnly && s.unsound().isPresent()) {
-            return new StepDown(
-                    h.epoch(),
-                    Reason.FENCE_UNSOUND,
-                    "this city may not be promoted after all: " + s.unsound().get());
+        if (s.unsound().isPresent()) {
+            return Optional.of(Soundness.unchecked(s.unsound())
+                    ? AWAITS_CHECK
+                    : new StepDown(h.epoch(), Reason.FENCE_UNSOUND, "this city may not be promoted after all: " + s.unsound().get()));
         }
-        if (readOnly && record.filter(won -> overdue(s, won)).isPresent() && anotherTakesOver(s, q)) {
-            return new StepDown(
-                    h.epoch(),
-                    Reason.DATABASE_DOWN,
-                    "this city's Patroni has stayed a standby cluster, though it was told to become primary: giving up primacy");
-        }
-        return new Promote(h.epoch(), Reason.EPOCH_WON, "Patroni is still a standby cluster: promoting it");
+        return q.holdersRecord()
+                .filter(won -> overdue(s, won) && anotherTakesOver(s, q))
+                .map(_ -> new StepDown(h.epoch(), Reason.DATABASE_DOWN,
+                        "this city's %s has stayed a standby cluster, though it was told to become primary: giving up primacy".formatted(s.engineName())));
+    }
+
+    static FailoverDecision promote(Snapshot s, Holder h) {
+        return new Promote(h.epoch(), Reason.EPOCH_WON, s.engineName() + " is still a standby cluster: promoting it");
     }
 
     /**

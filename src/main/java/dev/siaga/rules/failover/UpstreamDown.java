@@ -42,17 +42,23 @@ final class UpstreamDown {
                 .orElse(decision);
     }
 
-    static Optional<FailoverDecision> lasts(Snapshot s, Reachable q, EpochRecord last) {
-        return s.evidence().receivesNothing() && endangered(s, q, last)
-                ? Optional.of(awaited(Reason.UPSTREAM_DOWN, last.city()))
-                : Optional.empty();
+    static boolean lasts(Snapshot s, Reachable q) {
+        return s.evidence().receivesNothing() && s.currentRecord(q).filter(last -> endangered(s, q, last)).isPresent();
+    }
+
+    static Optional<FailoverDecision> stayDisconnected(Snapshot s, Reachable q) {
+        return q.epoch().filter(_ -> lasts(s, q)).map(last -> awaited(Reason.UPSTREAM_DOWN, last.city()));
     }
 
     /**
      * Nor does any city turn to such a holder, or give up its data for a clone of it: a fork may be the best copy that
      * is left. A clone that has begun waits at the {@link DiscardGate} instead.
      */
-    static FailoverDecision unlessRisked(Snapshot s, Reachable q, Quorum.Holder h, FailoverDecision next) {
+    static FailoverDecision unlessRisked(Snapshot s, FailoverDecision next) {
+        if (!(s.quorum() instanceof Reachable q) || q.holder().isEmpty()) {
+            return next;
+        }
+        Quorum.Holder h = q.holder().get();
         Beacon holder = q.beacons().get(h.city());
         boolean risks = next instanceof FailoverDecision.Follow
                 || next instanceof FailoverDecision.Reclone && !(s.permit().lastKnown() instanceof Permit.Recloning);

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.cli.doctor.Facts.GuardPart.State;
 import dev.siaga.cli.doctor.Finding.Verdict;
-import dev.siaga.rules.failover.Timing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,7 @@ class DoctorTest extends ExaminedCity {
                 mistake(
                         "Patroni and the fence",
                         d -> d.settings = Known.seen(settings(
-                                new Timing.PatroniTiming(seconds(60), seconds(10), seconds(10)), false, false))),
+                                PatroniFence.timing(seconds(60), seconds(10), seconds(10)), false, false))),
                 mistake("Patroni and the fence", d -> d.settings = Known.seen(settings(PATRONI, true, false))),
                 mistake("Patroni and the fence", d -> d.settings = Known.seen(settings(PATRONI, false, true))),
                 mistake("rewind", d -> d.settings = Known.seen(rewinding(false, Facts.FailedRewind.KEPT))),

@@ -2,6 +2,7 @@ package dev.siaga.cli.doctor;
 
 import static dev.siaga.cli.doctor.Facts.FailedRewind.GUARDED;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.cli.doctor.Facts.GuardPart.State;
 import dev.siaga.cli.doctor.Finding.Verdict;
 import dev.siaga.rules.failover.Timing;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /** What the doctor finds in a city where all is well; each test changes what it is about. */
 abstract class ExaminedCity {
-    static final Timing.PatroniTiming PATRONI = new Timing.PatroniTiming(seconds(30), seconds(10), seconds(10));
+    static final Timing.LockTiming PATRONI = PatroniFence.timing(seconds(30), seconds(10), seconds(10));
     static final Timing TIMING = new Timing(
             seconds(15),
             seconds(3),
@@ -137,7 +138,7 @@ abstract class ExaminedCity {
         return new Facts.Slots(Set.of("siaga_bandung", "siaga_surabaya"), everywhere, bounded, Optional.empty());
     }
 
-    static Facts.Settings settings(Timing.PatroniTiming timing, boolean failsafe, boolean paused) {
+    static Facts.Settings settings(Timing.LockTiming timing, boolean failsafe, boolean paused) {
         return new Facts.Settings(timing, failsafe, paused, true, true, GUARDED, true, SETTINGS.slots());
     }
 

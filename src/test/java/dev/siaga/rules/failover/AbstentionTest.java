@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.failover.FailoverDecision.Contend;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
 import dev.siaga.rules.failover.FailoverDecision.TellSeal;
@@ -107,7 +108,7 @@ class AbstentionTest {
     }
 
     private static Evidence withoutPrimary() {
-        Member primary = new Member.Stopped("member-0", "stopped", Optional.of(Member.Role.REPLICA));
+        Member primary = Reported.stopped("member-0", "stopped", Optional.of(Member.Role.REPLICA));
         return new Evidence.Observed(
                 Given.NOW,
                 List.of(primary, Members.member("member-1", Member.Role.REPLICA, 1200, true)),

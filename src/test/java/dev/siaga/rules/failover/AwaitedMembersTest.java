@@ -10,6 +10,7 @@ import static dev.siaga.rules.failover.Returning.running;
 import static dev.siaga.rules.failover.Returning.with;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.patroni.Reported;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,22 +18,22 @@ import org.junit.jupiter.api.Test;
 
 /** For whom a city waits that comes back, as {@link Returning} says, before it follows. */
 class AwaitedMembersTest {
-    private static final Member STARTING = new Member.Stopped("a", "starting", Optional.of(Member.Role.STANDBY_LEADER));
+    private static final Member STARTING = Reported.stopped("a", "starting", Optional.of(Member.Role.STANDBY_LEADER));
 
     @Test
     void waits_while_its_database_starts_since_only_that_can_tell() {
-        holds(Reason.AWAITING_LOCAL_MEMBERS, returning(new Member.Stopped("a", "starting", Optional.empty())));
+        holds(Reason.AWAITING_LOCAL_MEMBERS, returning(Reported.stopped("a", "starting", Optional.empty())));
         holds(Reason.AWAITING_LOCAL_MEMBERS, returning(new Member.Silent("a", "not up yet")));
     }
 
     @Test
     void follows_without_telling_when_its_database_cannot_start() {
-        Given failed = returning(new Member.Stopped("a", "start failed", Optional.empty()));
+        Given failed = returning(Reported.stopped("a", "start failed", Optional.empty()));
         holds(Reason.AWAITING_LOCAL_MEMBERS, failed);
 
         Evidence lasting = new Evidence.Observed(
                 NOW,
-                List.of(new Member.Stopped("a", "start failed", Optional.empty())),
+                List.of(Reported.stopped("a", "start failed", Optional.empty())),
                 Optional.of(Given.settings(Optional.empty())),
                 Given.TIMING.recoveryTime());
         assertEquals(
@@ -93,12 +94,12 @@ class AwaitedMembersTest {
     void a_standby_that_starts_is_waited_for_since_it_may_have_the_fork() {
         holds(
                 Reason.AWAITING_LOCAL_MEMBERS,
-                returning(new Member.Stopped("a", "starting", Optional.empty())).permit(new Permit.Standby(1)));
+                returning(Reported.stopped("a", "starting", Optional.empty())).permit(new Permit.Standby(1)));
     }
 
     @Test
     void a_standby_none_of_whose_members_runs_waits_for_them_as_long_as_a_recovery_may_take() {
-        Given down = returning(new Member.Stopped("a", "stopped", Optional.of(Member.Role.REPLICA)))
+        Given down = returning(Reported.stopped("a", "stopped", Optional.of(Member.Role.REPLICA)))
                 .permit(new Permit.Standby(1));
 
         holds(

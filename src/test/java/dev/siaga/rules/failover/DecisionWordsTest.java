@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -34,18 +35,6 @@ class DecisionWordsTest {
         assertEquals(all, named);
     }
 
-    @Test
-    void a_reason_alone_says_what_a_city_is_about_that_holds_for_it() {
-        assertEquals(Optional.of("Paused"), Reason.PAUSED.holding().phase());
-        assertEquals(Optional.of(Stage.CHOOSE), stage(Reason.PAUSED, false));
-        assertEquals(Optional.of(Stage.DATABASE_DOWN), stage(Reason.AWAITING_LOCAL_PRIMARY, false));
-        assertEquals(Optional.of(Stage.PROMOTE), stage(Reason.AWAITING_LOCAL_PRIMARY, true));
-        assertEquals(Optional.empty(), stage(Reason.FOLLOWING, false));
-        assertTrue(new Hold(Reason.YIELDING, "").awaitsAnother());
-        assertFalse(new Hold(Reason.NO_CANDIDATE, "").awaitsAnother());
-        assertTrue(Reason.NO_CANDIDATE.warning());
-        assertFalse(Reason.FOLLOWING.warning());
-    }
 
     @Test
     void a_city_that_cannot_be_observed_says_why() {
@@ -58,7 +47,40 @@ class DecisionWordsTest {
                 FailoverDecider.decide(blind).message());
     }
 
-    private static Optional<Stage> stage(Reason reason, boolean won) {
-        return Stage.of(new Hold(reason, ""), new Permit.Absent(), won);
+    @Test
+    void phase_and_trace_stage_follow_from_the_state() {
+        assertShown("Primary", Optional.empty(), Given.in(Given.JAKARTA));
+        assertShown("Standby", Optional.empty(), Given.in(Given.BANDUNG));
+        assertShown("Primary", Optional.of(Stage.CUT_OFF), Given.in(Given.JAKARTA).quorumLost());
+        assertShown("ReadOnly", Optional.of(Stage.CUT_OFF), Given.in(Given.BANDUNG).quorumLost());
+        assertShown("AwaitingFence", Optional.of(Stage.AWAIT_FENCE), Given.in(Given.BANDUNG).holderGone(Duration.ZERO));
+        assertShown("ReadOnly", Optional.of(Stage.CHOOSE), Given.in(Given.SURABAYA).holderGone(Given.GRACE));
+        assertShown("Primary", Optional.of(Stage.DATABASE_DOWN), Given.in(Given.JAKARTA).evidence(Given.down(Duration.ZERO)));
+    }
+
+    @Test
+    void a_decision_that_leaves_the_state_shows_where_it_leads() {
+        assertShown("Promoting", Optional.of(Stage.ELECT), Given.in(Given.BANDUNG).holderGone(Given.GRACE));
+        assertShown("Paused", Optional.of(Stage.CHOOSE), Given.in(Given.BANDUNG).holderGone(Given.GRACE).paused());
+    }
+
+    @Test
+    void a_city_that_has_just_won_is_promoting_until_its_primary_is_seen() {
+        Snapshot waiting = Given.in(Given.JAKARTA).evidence(Given.down(Duration.ZERO)).snapshot();
+        assertEquals(Optional.of(Stage.PROMOTE), Stage.of(FailoverDecider.evaluate(waiting), true));
+    }
+
+    @Test
+    void a_reason_says_whether_it_is_a_warning_and_whether_another_city_acts_next() {
+        assertTrue(new Hold(Reason.YIELDING, "").awaitsAnother());
+        assertFalse(new Hold(Reason.NO_CANDIDATE, "").awaitsAnother());
+        assertTrue(Reason.NO_CANDIDATE.warning());
+        assertFalse(Reason.FOLLOWING.warning());
+    }
+
+    private static void assertShown(String phase, Optional<Stage> stage, Given given) {
+        RuleResult result = FailoverDecider.evaluate(given.snapshot());
+        assertEquals(phase, PolicyPhase.of(given.snapshot(), result));
+        assertEquals(stage, Stage.of(result, false));
     }
 }

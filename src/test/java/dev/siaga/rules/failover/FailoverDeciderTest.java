@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -591,13 +592,13 @@ class FailoverDeciderTest {
                         Reason.SWITCHOVER_CALLED_OFF),
                 arguments(
                         "a switchover's demotion hangs: it is called off",
-                        in(JAKARTA).handover(BANDUNG, PlannedMove.DEMOTION.plus(JUST_NOW)),
+                        in(JAKARTA).handover(BANDUNG, PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW)),
                         FailoverDecision.CallOff.class,
                         Reason.SWITCHOVER_CALLED_OFF),
                 arguments(
                         "the primary was slow to stop, and has: to go on is quicker than to go back",
                         in(JAKARTA)
-                                .handover(BANDUNG, PlannedMove.DEMOTION.plus(JUST_NOW))
+                                .handover(BANDUNG, PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW))
                                 .lastPrimary("member-0")
                                 .evidence(Given.standbyOf(BANDUNG)),
                         FailoverDecision.StepDown.class,
@@ -605,7 +606,7 @@ class FailoverDeciderTest {
                 arguments(
                         "it has stopped, and its successor is gone: it goes on as primary",
                         in(JAKARTA)
-                                .handover(BANDUNG, PlannedMove.DEMOTION.plus(JUST_NOW))
+                                .handover(BANDUNG, PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW))
                                 .evidence(Given.standbyOf(BANDUNG))
                                 .without(BANDUNG),
                         FailoverDecision.CallOff.class,

@@ -1,5 +1,8 @@
 package dev.siaga.rules.failover;
 
+import dev.siaga.adapter.patroni.PatroniFence;
+import dev.siaga.adapter.patroni.PatroniTraits;
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,8 +24,8 @@ final class Given {
     static final List<City> CITIES = List.of(JAKARTA, BANDUNG, SURABAYA);
     static final Instant NOW = Instant.parse("2026-11-20T10:00:00Z");
     static final String SYSTEM = "7300000000000000001";
-    static final Timing.PatroniTiming PATRONI =
-            new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
+    static final Timing.LockTiming PATRONI =
+            PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
     static final Timing TIMING = new Timing(
             Duration.ofSeconds(8),
             Duration.ofSeconds(2),
@@ -300,7 +303,7 @@ final class Given {
 
     static Evidence.Settings settings(Evidence.Settings s, Evidence.Writes writes) {
         return new Evidence.Settings(
-                s.timing(), s.paused(), s.failsafe(), s.standbyOf(), s.clockSkew(), s.oldestPatroni(), writes);
+                s.timing(), s.paused(), s.failsafe(), s.standbyOf(), s.clockSkew(), s.oldestVersion(), writes);
     }
 
     Given unsound(String why) {
@@ -326,7 +329,7 @@ final class Given {
                 CITIES.stream().filter(c -> !c.equals(self)).toList(),
                 Estate.Commits.ALONE,
                 alwaysWaitForFence,
-                DiscardPolicy.KEEP);
+                DiscardPolicy.KEEP, PatroniTraits.TRAITS);
         Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1), false))
                 .orElseGet(() -> new Quorum.Reachable(
                         holder,
@@ -471,7 +474,7 @@ final class Given {
                 NOW,
                 List.of(
                         received(runs, Member.Role.REPLICA, 1000),
-                        new Member.Stopped(down, "stopped", Optional.of(Member.Role.REPLICA))),
+                        Reported.stopped(down, "stopped", Optional.of(Member.Role.REPLICA))),
                 Optional.of(settings(Optional.of(city))),
                 Duration.ZERO);
     }

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.PatroniTraits;
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.failover.FailoverDecision.AwaitReceipts;
 import dev.siaga.rules.failover.FailoverDecision.Contend;
 import dev.siaga.rules.failover.FailoverDecision.Demote;
@@ -71,9 +73,9 @@ class LeadInTest {
     void a_move_that_cant_have_it_goes_on_without_and_says_why() {
         Given unseen = asked(Receipts.NONE, Optional.of(BANDUNGS), Set.of("surabaya-0"));
 
-        assertGoesOn("in time", asked(Receipts.NONE, Optional.of(BANDUNGS)), counted(1001, LeadIn.PATIENCE));
+        assertGoesOn("in time", asked(Receipts.NONE, Optional.of(BANDUNGS)), counted(1001, PatroniTraits.TRAITS.configurationTimeout()));
         assertGoesOn("to stream", asked(Receipts.NONE, Optional.empty(), Set.of("surabaya-0")), Streams.UNKNOWN);
-        assertGoesOn("to stream", unseen, counted(1000, LeadIn.PATIENCE));
+        assertGoesOn("to stream", unseen, counted(1000, PatroniTraits.TRAITS.configurationTimeout()));
         assertInstanceOf(Hold.class, decision(unseen, counted(1000, Duration.ZERO), Estate.Commits.ALONE), "too soon");
     }
 
@@ -108,15 +110,15 @@ class LeadInTest {
     /** Patroni's own synchronous mode, Percona's operator, or a user: what they have set stays. */
     @ParameterizedTest
     @CsvSource({", true", "reporting, false"})
-    void so_does_one_where_somebody_else_says_for_whom_commits_wait(String names, boolean byPatroni) {
+    void so_does_one_where_somebody_else_says_for_whom_commits_wait(String names, boolean overwritten) {
         Given given = asked(Receipts.NONE, Optional.empty());
-        var theirs = new Evidence.Awaited(Optional.ofNullable(names), false, byPatroni, Optional.empty());
+        var theirs = new Evidence.Awaited(Optional.ofNullable(names), false, overwritten, Optional.empty());
         Evidence look = SynchronousGiven.lookAwaiting(given.snapshot().evidence(), theirs);
 
-        assertGoesOn("somebody else sets", given.evidence(look), counted(0, LeadIn.PATIENCE));
+        assertGoesOn("somebody else sets", given.evidence(look), counted(0, PatroniTraits.TRAITS.configurationTimeout()));
         // Patroni shows names that Siaga has just set as somebody else's.
         var soon = decision(given.evidence(look), counted(0, Duration.ZERO), Estate.Commits.ALONE);
-        assertEquals(!byPatroni, soon instanceof Hold, soon::toString);
+        assertEquals(!overwritten, soon instanceof Hold, soon::toString);
     }
 
     /** Until nobody else can be counted any more, another city may have a commit alone. */
@@ -200,7 +202,7 @@ class LeadInTest {
     @ValueSource(booleans = {true, false})
     void afterwards_commits_wait_for_nobody_any_more_once_every_member_can_be_told(boolean starts) {
         Member last = starts
-                ? new Member.Stopped("a", "starting", Optional.of(Member.Role.STANDBY_LEADER))
+                ? Reported.stopped("a", "starting", Optional.of(Member.Role.STANDBY_LEADER))
                 : running("a", Member.Role.STANDBY_LEADER, Set.of());
         Given given = Given.in(JAKARTA)
                 .holder(BANDUNG, 2)
@@ -234,7 +236,7 @@ class LeadInTest {
                         NOW,
                         List.of(
                                 running("b", Member.Role.REPLICA, Set.of()),
-                                new Member.Stopped("a", state, Optional.of(Member.Role.STANDBY_LEADER))),
+                                Reported.stopped("a", state, Optional.of(Member.Role.STANDBY_LEADER))),
                         ((Evidence.Observed) Given.standbyOf(BANDUNG)).settings(),
                         Duration.ZERO));
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.Reported;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +31,7 @@ class MemberTest {
         assertTrue(stopped("starting", Member.Role.STANDBY_LEADER).certainlyReadOnly());
         assertTrue(stopped("starting", Member.Role.REPLICA).certainlyReadOnly());
         assertFalse(stopped("starting", Member.Role.PRIMARY).certainlyReadOnly());
-        assertFalse(new Member.Stopped("a", "starting", Optional.empty()).certainlyReadOnly());
+        assertFalse(Reported.stopped("a", "starting", Optional.empty()).certainlyReadOnly());
     }
 
     @ParameterizedTest
@@ -143,7 +144,7 @@ class MemberTest {
     }
 
     private static Member stopped(String state, Member.Role role) {
-        return new Member.Stopped("a", state, Optional.of(role));
+        return Reported.stopped("a", state, Optional.of(role));
     }
 
     private static boolean closed(List<Member> members, Duration since) {

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SiagaLevel;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class OtherDatabaseTest {
 
     @Test
     void it_gives_up_while_patroni_still_makes_that_database() {
-        var making = new Member.Stopped("member-0", "initializing new cluster", Optional.empty());
+        var making = Reported.stopped("member-0", "initializing new cluster", Optional.empty());
 
         assertDecides("StepDown OtherDatabase", Given.in(JAKARTA).evidence(unconfigured(making)));
     }

@@ -3,6 +3,7 @@ package dev.siaga.rules.failover;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.patroni.Reported;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ class PassedOverTest {
     void theNamedMemberIsWaitedForWhileItsPodIsThere() {
         assertEquals(
                 Reason.NO_SUCCESSOR,
-                reason(new Member.Stopped("db-1", "starting", Optional.empty()), replica("db-0", 900)));
+                reason(Reported.stopped("db-1", "starting", Optional.empty()), replica("db-0", 900)));
         assertEquals(Reason.NO_SUCCESSOR, reason(new Member.Silent("db-1", "timed out"), replica("db-0", 900)));
         assertEquals(Reason.NO_SUCCESSOR, reason(NAMED, replica("db-0", 1000)));
     }

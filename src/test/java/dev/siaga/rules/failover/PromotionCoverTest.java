@@ -2,6 +2,7 @@ package dev.siaga.rules.failover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,16 +39,16 @@ class PromotionCoverTest {
 
     @Test
     void no_hook_at_all_covers_nothing() {
-        assertEquals(new PromotionCover.NoHook(MOST), PromotionCover.of(seen(Optional.empty()), Given.TIMING));
+        assertEquals(new PromotionCover.NoHook(MOST), PatroniFence.promotionProtection(seen(Optional.empty()), Given.TIMING));
     }
 
     @Test
     void nothing_is_known_of_a_city_whose_members_tell_nothing() {
-        assertEquals(new PromotionCover.Unknown(), PromotionCover.of(new Evidence.Blind("no answer"), Given.TIMING));
+        assertEquals(new PromotionCover.Unknown(), PatroniFence.promotionProtection(new Evidence.Blind("no answer"), Given.TIMING));
     }
 
     private static PromotionCover cover(String program) {
-        return PromotionCover.of(seen(Optional.of(program)), Given.TIMING);
+        return PatroniFence.promotionProtection(seen(Optional.of(program)), Given.TIMING);
     }
 
     private static Evidence seen(Optional<String> prePromote) {

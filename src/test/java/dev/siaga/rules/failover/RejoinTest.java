@@ -20,6 +20,7 @@ import static dev.siaga.rules.failover.Returning.unbranched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.List;
@@ -181,14 +182,14 @@ class RejoinTest {
     @Test
     void goes_on_making_it_anew_until_the_permit_says_standby() {
         Given begun =
-                following(new Member.Stopped("a", "stopped", Optional.empty())).permit(new Permit.Recloning(2, ENDED));
+                following(Reported.stopped("a", "stopped", Optional.empty())).permit(new Permit.Recloning(2, ENDED));
 
         assertInstanceOf(FailoverDecision.Reclone.class, begun.decision());
     }
 
     @Test
     void goes_on_under_the_next_holder_when_the_first_dies_meanwhile() {
-        Given next = following(new Member.Stopped("a", "stopped", Optional.empty()))
+        Given next = following(Reported.stopped("a", "stopped", Optional.empty()))
                 .holder(SURABAYA, 3)
                 .beacon(beacon(SURABAYA, Beacon.Role.PRIMARY, 2000))
                 .permit(new Permit.Recloning(2, ENDED));
@@ -206,7 +207,7 @@ class RejoinTest {
     @Test
     void a_standby_city_whose_members_stopped_with_their_data_is_left_to_patroni() {
         Given stopped =
-                following(new Member.Stopped("a", "stopped", Optional.empty())).permit(new Permit.Standby(2));
+                following(Reported.stopped("a", "stopped", Optional.empty())).permit(new Permit.Standby(2));
 
         holds(Reason.FOLLOWING, stopped);
     }

@@ -7,6 +7,7 @@ import static dev.siaga.rules.failover.Given.SURABAYA;
 import static dev.siaga.rules.failover.Stall.Kind.RUNS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Altered;
 import java.time.Duration;
@@ -136,7 +137,7 @@ class RemovedWalTest {
     }
 
     private static Given starting(Member beside) {
-        var starts = new Member.Stopped("a", "starting", Optional.of(Member.Role.REPLICA));
+        var starts = Reported.stopped("a", "starting", Optional.of(Member.Role.REPLICA));
         return Given.in(BANDUNG)
                 .evidence(new Evidence.Observed(
                         NOW, List.of(starts, beside), Given.standbyOf(JAKARTA).settings(), Duration.ZERO));

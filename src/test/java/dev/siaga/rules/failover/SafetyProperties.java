@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.dice.Dice;
 import dev.siaga.dice.Tries;
 import dev.siaga.rules.words.City;
@@ -251,7 +252,7 @@ class SafetyProperties {
                 e.nearest(),
                 Estate.Commits.ALONE,
                 false,
-                DiscardPolicy.KEEP);
+                DiscardPolicy.KEEP, PatroniTraits.TRAITS);
         return new Snapshot(
                 self,
                 estate,

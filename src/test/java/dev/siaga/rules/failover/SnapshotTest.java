@@ -85,10 +85,10 @@ class SnapshotTest {
         var follows = new FailoverDecision.Hold(Reason.FOLLOWING, "");
         Given won = in(BANDUNG).holder(SURABAYA, 2);
 
-        assertTrue(won.heldFor(GONE).snapshot().awaitsAnother(follows));
-        assertFalse(won.heldFor(Duration.ofSeconds(10)).snapshot().awaitsAnother(follows));
-        assertFalse(in(BANDUNG).heldFor(GONE).snapshot().awaitsAnother(follows), "Jakarta writes");
-        assertFalse(in(SURABAYA).holder(SURABAYA, 2).heldFor(GONE).snapshot().awaitsAnother(follows));
+        assertTrue(NextPrimary.awaited(won.heldFor(GONE).snapshot(), follows));
+        assertFalse(NextPrimary.awaited(won.heldFor(Duration.ofSeconds(10)).snapshot(), follows));
+        assertFalse(NextPrimary.awaited(in(BANDUNG).heldFor(GONE).snapshot(), follows), "Jakarta writes");
+        assertFalse(NextPrimary.awaited(in(SURABAYA).holder(SURABAYA, 2).heldFor(GONE).snapshot(), follows));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.siaga.rules.failover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.PatroniFence;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,8 +30,8 @@ class SoundnessTest {
 
     @Test
     void a_patroni_slower_than_the_policy_says_is_unsound() {
-        Timing.PatroniTiming slow =
-                new Timing.PatroniTiming(Duration.ofSeconds(20), Duration.ofSeconds(3), Duration.ofSeconds(3));
+        Timing.LockTiming slow =
+                PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(3), Duration.ofSeconds(3));
 
         assertTrue(fault(with(false, false, slow)).orElseThrow().contains("loop_wait"));
     }
@@ -74,10 +75,10 @@ class SoundnessTest {
     }
 
     private static Optional<String> fault(Evidence.Settings settings) {
-        return Soundness.fault(settings, Given.TIMING, "");
+        return PatroniFence.fault(settings, Given.TIMING, "");
     }
 
-    private static Evidence.Settings with(boolean paused, boolean failsafe, Timing.PatroniTiming timing) {
+    private static Evidence.Settings with(boolean paused, boolean failsafe, Timing.LockTiming timing) {
         return new Evidence.Settings(timing, paused, failsafe, Optional.empty(), Duration.ZERO, Optional.empty());
     }
 }

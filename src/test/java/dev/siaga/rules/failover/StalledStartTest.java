@@ -6,6 +6,7 @@ import static dev.siaga.rules.failover.Given.SURABAYA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.siaga.adapter.patroni.Reported;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ class StalledStartTest {
                 List.of(new Lineage.Win(2, Optional.of(BANDUNG), 1, new Lsn(1000), false, Optional.empty())));
         var starting = new Evidence.Observed(
                 Given.NOW,
-                List.of(new Member.Stopped("a", "starting", Optional.of(Member.Role.REPLICA))),
+                List.of(Reported.stopped("a", "starting", Optional.of(Member.Role.REPLICA))),
                 Optional.of(Given.settings(Optional.of(BANDUNG))),
                 Duration.ofHours(1));
         Given given = Given.in(SURABAYA)

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.failover.FailoverDecision.Follow;
 import dev.siaga.rules.failover.FailoverDecision.Hold;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class StandbySlotTest {
     private static final String SLOT = "siaga_bandung";
     private static final Member REPORTS = running("reports", Member.Role.REPLICA, false);
-    private static final Member STARTING = new Member.Stopped("a", "starting", Optional.of(Member.Role.REPLICA));
+    private static final Member STARTING = Reported.stopped("a", "starting", Optional.of(Member.Role.REPLICA));
 
     @Test
     void who_may_not_lead_gives_the_slot_up_to_who_cannot_start_without_it() {
@@ -124,7 +125,7 @@ class StandbySlotTest {
                         false,
                         Optional.of(following),
                         Duration.ZERO,
-                        settings.oldestPatroni())),
+                        settings.oldestVersion())),
                 Duration.ZERO);
     }
 

@@ -42,7 +42,7 @@ final class SynchronousGiven {
                         false,
                         s.standbyOf(),
                         s.clockSkew(),
-                        s.oldestPatroni(),
+                        s.oldestVersion(),
                         s.writes(),
                         awaited));
     }
@@ -61,7 +61,7 @@ final class SynchronousGiven {
                                 Optional.of(
                                         new Evidence.Following(Optional.of(Estate.Upstream.NOWHERE), Optional.empty())),
                                 s.clockSkew(),
-                                s.oldestPatroni())),
+                                s.oldestVersion())),
                 Duration.ZERO);
     }
 

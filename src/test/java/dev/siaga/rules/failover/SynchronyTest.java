@@ -49,7 +49,7 @@ class SynchronyTest {
         assertEquals(
                 new Synchrony.Undone(CITIES.get(2), "Percona"),
                 of(new Streaming(none, Map.of(), NOBODY, NOBODY, undoing, true)));
-        assertEquals(new Synchrony.Patronis(), of(new Streaming(none, Map.of(), NOBODY, NOBODY, Map.of(), true)));
+        assertEquals(new Synchrony.EngineManaged(), of(new Streaming(none, Map.of(), NOBODY, NOBODY, Map.of(), true)));
     }
 
     private static Synchrony of(Streaming streams) {

@@ -9,6 +9,7 @@ import static dev.siaga.rules.failover.Reinstalled.beacon;
 import static dev.siaga.rules.failover.Reinstalled.decided;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.patroni.Reported;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,7 @@ class UpstreamDownTest {
     void members_that_do_not_run_are_protected_too_unless_they_have_no_data() {
         Given given = cut().beacon(DOWN);
 
-        assertEquals(LETS_GO, decided(given.evidence(with(new Member.Stopped("a", "stopped", Optional.empty())))));
+        assertEquals(LETS_GO, decided(given.evidence(with(Reported.stopped("a", "stopped", Optional.empty())))));
         given.evidence(new Evidence.Observed(
                 NOW,
                 List.of(new Member.Empty("a")),

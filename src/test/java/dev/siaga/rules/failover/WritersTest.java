@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.Reported;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ class WritersTest {
     @ParameterizedTest
     @CsvSource({"initializing new cluster, true", "starting, false"})
     void the_holder_refuses_its_own_while_patroni_makes_a_database(String state, boolean refused) {
-        assertEquals(refused, refused(Given.in(JAKARTA), new Member.Stopped("a", state, Optional.empty())));
+        assertEquals(refused, refused(Given.in(JAKARTA), Reported.stopped("a", state, Optional.empty())));
     }
 
     private static boolean refused(Given given, Member... members) {
