@@ -42,12 +42,7 @@ chart: ## Make the Helm chart target/siaga-VERSION.tgz from config/
 	@"$(PACKAGING)/helm" package target/chart/siaga -d target
 
 JAVA_OF_TESTS = "$(JDK)/bin/java" -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow -Djava.util.logging.manager=org.jboss.logmanager.LogManager -cp "target/test-classes:target/classes:$$(cat target/test.classpath)"
-# With its usual inlining, the second compiler needs more than a minute for our streams and lambdas, and the code is no faster.
-# -Xbatch waits for it: the code that runs meanwhile is slow, and takes the processor from others.
-CHEAP_COMPILER = -Xbatch -XX:MaxInlineLevel=4 -XX:InlineSmallCode=500 -XX:FreqInlineSize=50
-# One history is told before the second compiler's work pays.
 JAVA_OF_HISTORIES = "$(JDK)/bin/java" --add-exports java.base/jdk.internal.vm=ALL-UNNAMED -XX:+UseSerialGC -Xmx512m \
-	  $(if $(filter 1,$(SEEDS)),-XX:TieredStopAtLevel=1,$(CHEAP_COMPILER)) \
 	  -cp "target/test-classes:target/classes:$$(cat target/test.classpath)"
 
 HEAP = 256m
@@ -158,32 +153,26 @@ check-files: licences crds-fresh bundle-fresh workflows scripts
 licences: target/siaga.cdx.json
 	@tools/check-licences $<
 
-# Two sets of unit tests run beside Maven, each in a JVM of its own; `mvn test` still runs all itself.
-# These only compute.
-PURE = dev.siaga.rules dev.siaga.simulation
-# These have all that need Quarkus. They wait much, for peers that don't answer.
-CLIENTS = dev.siaga.adapter dev.siaga.page dev.siaga.quorum
-OTHER_UNITS = '-Dsurefire.excludes=$(shell printf '%s/**,' $(subst .,/,$(PURE) $(CLIENTS)))**/*$$*'
-
 .PHONY: test-unit
-test-unit: jdk target/test.classpath ## The tests that need no processes (two minutes after the compiler)
-	@tools/test-run --beside-tests=client-tests --beside-tests=pure-tests $(MVN) test $(OTHER_UNITS)
+test-unit: jdk ## The tests that need no processes
+	$(MVN) test
 
 # $(1): options of Maven; $(2): variables of what judges the rights; $(3): more tools that these tests need. All are installed first, since the tests' sandbox has no network.
 define run-tests
 @tools/install packaging conftest cert-manager percona zalando$(3) >/dev/null
 @rm -rf target/audit
-@tools/test-run --beside-compiler=beside-compiling --beside-tests=client-tests --beside-tests=pure-tests-and-histories $(MVN) verify $(OTHER_UNITS) -DskipITs=false$(1)
+$(MVN) spotless:check verify -Dsbom -DskipITs=false$(1)
 +@$(MAKE) --no-print-directory check-files rights$(2)
+@$(JAVA_OF_HISTORIES) dev.siaga.simulation.SimulateMain 3900 100 3 2
 endef
 
 .PHONY: test
-test: preflight target/test.classpath ## All of `make check`, unit tests, thousands of simulated histories, the demo, and failovers on three real cities (`make test-all` adds the long fault scenarios)
+test: preflight image-bases target/test.classpath ## All of `make check`, unit tests, thousands of simulated histories, the demo, and failovers on three real cities (`make test-all` adds the long fault scenarios)
 	$(call run-tests)
 
 LABS ?= 1
 .PHONY: test-all
-test-all: preflight target/test.classpath ## All of `make test`, and the long fault scenarios: switchovers, partitions, step-downs, quorum faults (LABS= at once; docs/testing.md)
+test-all: preflight image-bases target/test.classpath ## All of `make test`, and the long fault scenarios: switchovers, partitions, step-downs, quorum faults (LABS= at once; docs/testing.md)
 	@case "$(LABS)" in [1-9]) ;; *) echo "LABS is how many labs run at once: give a number from 1 to 9" >&2; exit 1 ;; esac
 	@tools/earlier-release $(EARLIER) >/dev/null
 	$(call run-tests, -DexcludedGroups=none -Dlabs=$(LABS), WHOLE=whole, tracing percona-operator)
@@ -192,29 +181,15 @@ NATIVE_UNIT = UnansweredTest,SloImportTest
 NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentRestartIT,UnfinishedStartIT,FailoverIT,NoMoveIT
 
 .PHONY: test-native
-test-native: jdk target/test.classpath ## The plugin, the page, restarts and failovers, with the executable that make native built (EXECUTABLE=)
+test-native: image-bases target/test.classpath ## The plugin, the page, restarts and failovers, with the executable that make native built (EXECUTABLE=)
 	@$(NEED_EXECUTABLE)
 	@tools/install packaging >/dev/null
-	@SIAGA_NATIVE="$(EXECUTABLE)" tools/test-run --beside-compiler=beside-compiling $(MVN) verify -DskipITs=false -DexcludedGroups=none -Dtest=$(NATIVE_UNIT) -Dit.test=$(NATIVE_REAL)
+	@SIAGA_NATIVE="$(EXECUTABLE)" $(MVN) verify -DskipITs=false -DexcludedGroups=none -Dtest=$(NATIVE_UNIT) -Dit.test=$(NATIVE_REAL)
 
-# tools/test-run does this while Maven compiles, which needs one processor.
-.PHONY: beside-compiling
-beside-compiling:
-	@tools/image-base "$(JDK)" target/image/base
-	@tools/image-base native target/image/native-base
-	@$(MVN) -q spotless:check
-
-# tools/test-run runs them beside the other unit tests. The lock is for tools/sandbox/bin/java.
-BESIDE_UNITS = SIAGA_TIMES=target/times exec flock --shared --no-fork target/units.lock
-.PHONY: pure-tests pure-tests-and-histories client-tests
-pure-tests-and-histories: HISTORIES = 3900 100 3 2
-pure-tests pure-tests-and-histories:
-	@$(BESIDE_UNITS) $(JAVA_OF_HISTORIES) -ea dev.siaga.simulation.PureTestsMain "$(PURE)" $(HISTORIES)
-
-# Maven may write target/crds meanwhile.
-client-tests:
-	@$(BESIDE_UNITS) $(JAVA_OF_TESTS) -ea @tools/tests.jvm --add-opens java.base/java.lang=ALL-UNNAMED \
-	  -Dsiaga.crds=target/crds-of-clients dev.siaga.lab.UnitTestsMain $(CLIENTS)
+.PHONY: image-bases
+image-bases: jdk
+	@tools/image-base "$(JDK)" target/image/base >/dev/null
+	@tools/image-base native target/image/native-base >/dev/null
 
 # What the tests asked of the API servers, against what config/rbac grants.
 .PHONY: rights

@@ -330,9 +330,7 @@
             <include>**/*Properties.java</include>
           </includes>
           <argLine>@{argLine} @tools/tests.jvm --add-opens java.base/java.lang=ALL-UNNAMED --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
-          <environmentVariables>
-            <SIAGA_TIMES>${project.build.directory}/times</SIAGA_TIMES>
-          </environmentVariables>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>
@@ -371,14 +369,16 @@
           <jvm>${project.basedir}/tools/sandbox/bin/java</jvm>
           <environmentVariables>
             <SIAGA_JDK>${java.home}</SIAGA_JDK>
-            <SIAGA_ASKED>${it.test}</SIAGA_ASKED>
             <SIAGA_AUDIT>${project.build.directory}/audit</SIAGA_AUDIT>
-            <SIAGA_TIMES>${project.build.directory}/times</SIAGA_TIMES>
           </environmentVariables>
+          <includesFile>src/suites/failsafe-includes.txt</includesFile>
+          <runOrder>alphabetical</runOrder>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <shutdown>kill</shutdown>
           <!-- A JVM, and so a sandbox, for each class: none meets what another left. Those that start the whole operator share it: src/suites. -->
           <reuseForks>false</reuseForks>
-          <argLine>@{argLine} @tools/tests.jvm --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- These JVMs end before the optimising compiler's work pays. The operator's own processes do use it. -->
+          <argLine>@{argLine} @tools/tests.jvm -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -388,7 +388,7 @@
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
         <executions>
-          <!-- They mostly wait: for a watch, a scrape, a lease. The longest begin first (tools/sandbox/bin/java). -->
+          <!-- They mostly wait: for a watch, a scrape, a lease. -->
           <execution>
             <id>beside-each-other</id>
             <goals>

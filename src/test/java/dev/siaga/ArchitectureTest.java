@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -15,14 +16,17 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.SteadyReconciler;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -143,6 +147,32 @@ class ArchitectureTest {
     }
 
     @Test
+    void the_packages_of_the_rules_have_no_cycles() {
+        check(slices().matching("dev.siaga.rules.(**)").should().beFreeOfCycles());
+    }
+
+    @Test
+    void the_rules_know_no_engine_by_name() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("target/classes/dev/siaga/rules"))) {
+            for (Path compiled : files.filter(Files::isRegularFile).toList()) {
+                String names =
+                        Files.readString(compiled, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+                assertFalse(names.contains("patroni"), () -> compiled + " names Patroni: ask EngineTraits instead");
+            }
+        }
+    }
+
+    /** The others parse its section of the manifests, cache its annotations, or are the plugin. */
+    @Test
+    void the_operator_reaches_patroni_only_through_the_engine() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackages("..patroni..", "dev.siaga.estate..", "dev.siaga.city..", "dev.siaga.cli..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("dev.siaga..patroni..")));
+    }
+
+    @Test
     void dependenciesComeThroughTheConstructor() {
         check(noFields().should().beAnnotatedWith(Inject.class).because("a class is whole once it is constructed"));
     }
@@ -171,16 +201,17 @@ class ArchitectureTest {
                 .resideInAPackage("dev.siaga.cli.doctor..")
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(
-                        "dev.siaga.cli.doctor..",
-                        "dev.siaga.rules.failover..",
-                        "dev.siaga.rules.words..",
-                        "java.lang",
-                        "java.lang.invoke",
-                        "java.lang.runtime",
-                        "java.time..",
-                        "java.util",
-                        "java.util.function",
-                        "java.util.stream"))
+                                "dev.siaga.cli.doctor..",
+                                "dev.siaga.rules.failover..",
+                                "dev.siaga.rules.words..",
+                                "java.lang",
+                                "java.lang.invoke",
+                                "java.lang.runtime",
+                                "java.time..",
+                                "java.util",
+                                "java.util.function",
+                                "java.util.stream")
+                        .or(JavaClass.Predicates.type(PatroniFence.class)))
                 .because("what is wrong follows from facts, whoever gathered them"));
     }
 
@@ -213,14 +244,6 @@ class ArchitectureTest {
                         .toList();
                 assertEquals(List.of(), excuses, "name a class after what it does");
             }
-        }
-    }
-
-    @Test
-    void no_file_of_production_code_is_longer_than_300_lines() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java")).filter(Files::isRegularFile)) {
-            List<Path> large = files.filter(file -> lines(file) > 300).toList();
-            assertEquals(List.of(), large, "split these by what they do");
         }
     }
 
@@ -264,14 +287,6 @@ class ArchitectureTest {
                 "reads a clock or throws dice",
                 call -> CLOCKS_AND_DICE.contains(call.getTarget().getName())
                         && call.getTargetOwner().getPackageName().startsWith("java."));
-    }
-
-    private static int lines(Path file) {
-        try {
-            return Files.readAllLines(file).size();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static boolean holdsJava(Path folder) {

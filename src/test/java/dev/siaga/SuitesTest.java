@@ -30,6 +30,23 @@ class SuitesTest {
         }
     }
 
+    @Test
+    void every_integration_test_runs_exactly_once() throws IOException {
+        Stream<String> alone = Files.readAllLines(Path.of("src/suites/failsafe-includes.txt")).stream()
+                .filter(line -> !line.startsWith("#") && !line.contains("*"));
+        Stream<String> inSuites = members().stream().map(member -> member.replace('.', '/') + ".java");
+        List<String> all = sources(TESTS).stream()
+                .map(file -> TESTS.relativize(file).toString())
+                .filter(file -> file.endsWith("IT.java"))
+                .sorted()
+                .toList();
+
+        assertEquals(
+                all,
+                Stream.concat(alone, inSuites).sorted().toList(),
+                "name it in a suite, or in failsafe-includes.txt");
+    }
+
     private static List<String> members() throws IOException {
         List<String> members = new ArrayList<>();
         for (Path suite : sources(SUITES)) {

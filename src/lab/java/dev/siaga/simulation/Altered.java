@@ -1,19 +1,19 @@
 package dev.siaga.simulation;
 
 import dev.siaga.adapter.patroni.PatroniTraits;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.DiscardPolicy;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Seal;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Stall;
-import dev.siaga.rules.failover.Starts;
-import dev.siaga.rules.failover.Storage;
-import dev.siaga.rules.failover.Streams;
+import dev.siaga.rules.failover.model.DiscardPolicy;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.Stall;
+import dev.siaga.rules.failover.model.StartHistory;
+import dev.siaga.rules.failover.model.Storage;
+import dev.siaga.rules.failover.model.Streams;
+import dev.siaga.rules.failover.model.WalReceiverStopped;
 import dev.siaga.rules.words.City;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +25,9 @@ public final class Altered {
     private City self;
     private Estate estate;
     private Quorum quorum;
-    private Evidence evidence;
+    private Observation evidence;
     private Streams streams;
-    private Starts starts;
+    private StartHistory starts;
     private Storage storage;
 
     public Altered(Snapshot first) {
@@ -35,7 +35,7 @@ public final class Altered {
         self = first.self();
         estate = first.estate();
         quorum = first.quorum();
-        evidence = first.evidence();
+        evidence = first.observation();
         streams = first.streams();
         starts = first.starts();
         storage = first.storage();
@@ -75,7 +75,8 @@ public final class Altered {
                 estate.nearest(),
                 commits,
                 estate.alwaysWaitForFence(),
-                estate.discard(), PatroniTraits.TRAITS));
+                estate.discard(),
+                PatroniTraits.TRAITS));
     }
 
     public Altered with(DiscardPolicy discard) {
@@ -98,7 +99,8 @@ public final class Altered {
                 e.nearest(),
                 e.commits(),
                 e.alwaysWaitForFence(),
-                discard, PatroniTraits.TRAITS);
+                discard,
+                PatroniTraits.TRAITS);
     }
 
     public Altered with(Storage other) {
@@ -111,7 +113,7 @@ public final class Altered {
         return this;
     }
 
-    public Altered with(Evidence other) {
+    public Altered with(Observation other) {
         evidence = other;
         return this;
     }
@@ -129,13 +131,13 @@ public final class Altered {
                 streams.settled(),
                 streams.named(),
                 streams.holderLost(),
-                streams.deaf(),
-                streams.detours(),
+                streams.stoppedReceiver(),
+                streams.cascades(),
                 stalls,
                 streams.notWaiting()));
     }
 
-    public Altered with(Starts other) {
+    public Altered with(StartHistory other) {
         starts = other;
         return this;
     }
@@ -148,7 +150,7 @@ public final class Altered {
                 quorum,
                 first.permit(),
                 evidence,
-                first.unsound(),
+                first.ineligibleReason(),
                 first.highestEpoch(),
                 first.lastHolder(),
                 first.lastPrimary(),
@@ -160,14 +162,16 @@ public final class Altered {
 
     /** The old primary's city takes itself for whole, and sees no position by which it could doubt that. */
     static Snapshot trustingOldPrimary(Snapshot s, Quorum.Reachable q, EpochRecord last) {
-        Beacon own = q.beacons().get(s.self());
+        Heartbeat own = q.heartbeats().get(s.self());
         if (own == null || !last.city().equals(s.self()) || q.holder().isPresent()) {
             return s;
         }
-        Beacon whole = own.receiving(
-                own.leader(), own.seal().map(seal -> new Seal(seal.epoch(), seal.suspicion(), seal.has(), true)));
+        Heartbeat whole = own.receiving(
+                own.leader(),
+                own.receiverStopped()
+                        .map(seal -> new WalReceiverStopped(seal.epoch(), seal.suspicion(), seal.has(), true)));
         EpochRecord blind =
-                last.renewed(last.timeline(), Lsn.ZERO, Lsn.ZERO, last.fenceGrace(), last.lease(), last.lineage());
+                last.renewed(last.timeline(), Lsn.ZERO, Lsn.ZERO, last.fenceGrace(), last.lease(), last.timelines());
         return new Altered(s)
                 .with(new Quorum.Reachable(
                         q.holder(),

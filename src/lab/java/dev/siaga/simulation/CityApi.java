@@ -2,9 +2,9 @@ package dev.siaga.simulation;
 
 import dev.siaga.adapter.postgres.Listening;
 import dev.siaga.primacy.Replica;
-import dev.siaga.rules.failover.Discard;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Storage;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.simulation.SimKube.Written;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,10 +1,10 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.Discard;
-import dev.siaga.rules.failover.DiscardPolicy;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Storage;
-import dev.siaga.rules.failover.Storage.Copy;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.DiscardPolicy;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Storage;
+import dev.siaga.rules.failover.model.Storage.Copy;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +85,7 @@ final class CityStorage {
     private List<Member> named(Discard discard) {
         return city.members.stream()
                 .filter(member -> discard.members().contains(member.name)
-                        || discard.members().contains(dev.siaga.rules.failover.Member.deleted(member.name)))
+                        || discard.members().contains(dev.siaga.rules.failover.model.Member.deleted(member.name)))
                 .toList();
     }
 

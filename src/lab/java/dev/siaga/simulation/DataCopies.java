@@ -1,6 +1,6 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.DiscardPolicy;
+import dev.siaga.rules.failover.model.DiscardPolicy;
 import dev.siaga.simulation.Timeline.End;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.DiscardPolicy.Mode;
+import dev.siaga.rules.failover.model.DiscardPolicy.Mode;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,8 @@ final class History {
             long steps,
             long nanos,
             Map<Fault, Integer> faults,
-            TreeSet<String> decisions, long digest,
+            TreeSet<String> decisions,
+            long digest,
             int failovers,
             int switchovers,
             int lostWrites,
@@ -31,7 +32,10 @@ final class History {
 
     static Result play(
             long seed, int cities, Estate.Commits commits, Mutant mutant, List<Fault> kinds, Consumer<String> trace) {
-        SimEstate estate = new SimEstate(seed, cities, commits, mutant, trace);
+        return play(seed, new SimEstate(seed, cities, commits, mutant, trace), kinds);
+    }
+
+    static Result play(long seed, SimEstate estate, List<Fault> kinds) {
         World world = estate.world;
         Faults faults = new Faults(estate, kinds);
         long adopted = settle(estate, 60 * World.S, "the estate was not adopted");
@@ -54,7 +58,8 @@ final class History {
                 world.steps(),
                 world.now(),
                 faults.hits(),
-                estate.witness.decisions(), estate.witness.digest,
+                estate.witness.decisions(),
+                estate.witness.digest,
                 estate.witness.failovers,
                 estate.witness.switchovers,
                 estate.witness.losses.writes,

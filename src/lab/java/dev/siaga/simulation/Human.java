@@ -1,7 +1,7 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Permit;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ final class Human {
     private int requests;
     private int applied;
     private final int[] reached;
-    private Optional<Estate.Switchover> wanted = Optional.empty();
+    private Optional<Estate.SwitchoverRequest> wanted = Optional.empty();
     private boolean paused;
     private boolean dryRun;
 
@@ -28,13 +28,13 @@ final class Human {
         SimKube kube = city.kube;
         return switch (fault) {
             case SWITCHOVER -> {
-                apply(Optional.of(new Estate.Switchover(anyCity().city, "request-" + requests++)));
+                apply(Optional.of(new Estate.SwitchoverRequest(anyCity().city, "request-" + requests++)));
                 yield Optional.of(NOTHING);
             }
             case STALE_MANIFEST -> {
                 estate.policyIn(
                         city,
-                        policy(Optional.of(new Estate.Switchover(
+                        policy(Optional.of(new Estate.SwitchoverRequest(
                                 anyCity().city, "request-" + world.random.nextInt(requests + 1)))));
                 yield Optional.of(NOTHING);
             }
@@ -88,7 +88,7 @@ final class Human {
     }
 
     /** A human applies a manifest, which reaches each city in its own time; none reaches it after a later one. */
-    private void apply(Optional<Estate.Switchover> switchover) {
+    private void apply(Optional<Estate.SwitchoverRequest> switchover) {
         wanted = switchover;
         Estate next = policy(switchover);
         int number = ++applied;
@@ -100,7 +100,7 @@ final class Human {
         }));
     }
 
-    private Estate policy(Optional<Estate.Switchover> switchover) {
+    private Estate policy(Optional<Estate.SwitchoverRequest> switchover) {
         return estate.scenario.policy(switchover, paused, dryRun);
     }
 

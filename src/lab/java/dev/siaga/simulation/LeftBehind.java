@@ -1,8 +1,8 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Stall;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.Stall;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,7 +31,7 @@ final class LeftBehind {
             return s;
         }
         List<Stall> stalls = s
-                .evidence()
+                .observation()
                 .running(Member.Role.STANDBY_LEADER)
                 .filter(leader -> !leader.streaming())
                 .map(leader -> new Stall.Place(

@@ -1,7 +1,7 @@
 package dev.siaga.simulation;
 
 import dev.siaga.adapter.etcd.Txn;
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.simulation.Timeline.End;
 import dev.siaga.simulation.Witness.Win;
 

@@ -3,7 +3,7 @@ package dev.siaga.simulation;
 import dev.siaga.adapter.patroni.MemberStatus;
 import dev.siaga.adapter.patroni.PatroniIdentity;
 import dev.siaga.adapter.patroni.Role;
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.simulation.Postgres.State;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

@@ -5,15 +5,15 @@ import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.primacy.Replica;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Lineage;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Reason;
-import dev.siaga.rules.failover.Receipts;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.HashMap;
@@ -145,22 +145,25 @@ enum Mutant {
                                 e.floor(),
                                 e.fenceGrace(),
                                 e.lease(),
-                                new Lineage(e.lineage().branches(), List.of())));
+                                new TimelineHistory(e.timelines().branches(), List.of())));
             case OLDER_VOLUME_TRUSTED -> Altered.trustingOldPrimary(s, q, e);
             case TRUST_OLD_BEACONS -> with(s, q, e, q.setBack() ? q.view() : Quorum.View.CURRENT);
             case SKIP_GRACE ->
-                with(s, q, e.renewed(e.timeline(), e.position(), e.floor(), Duration.ZERO, Duration.ZERO, e.lineage()));
+                with(
+                        s,
+                        q,
+                        e.renewed(e.timeline(), e.position(), e.floor(), Duration.ZERO, Duration.ZERO, e.timelines()));
             case SWITCH_BEFORE_CAUGHT_UP ->
                 e.successor().isPresent() && q.holder().isEmpty()
                         ? with(
                                 s,
                                 q,
-                                e.renewed(e.timeline(), Lsn.ZERO, Lsn.ZERO, e.fenceGrace(), e.lease(), e.lineage()))
+                                e.renewed(e.timeline(), Lsn.ZERO, Lsn.ZERO, e.fenceGrace(), e.lease(), e.timelines()))
                         : s;
             case FORGET_LINEAGE ->
-                with(s, q, e.renewed(0, e.position(), e.floor(), e.fenceGrace(), e.lease(), Lineage.UNKNOWN));
+                with(s, q, e.renewed(0, e.position(), e.floor(), e.fenceGrace(), e.lease(), TimelineHistory.UNKNOWN));
             case IGNORE_RECOVERY_POINT ->
-                with(s, q, e.renewed(e.timeline(), e.position(), Lsn.ZERO, e.fenceGrace(), e.lease(), e.lineage()));
+                with(s, q, e.renewed(e.timeline(), e.position(), Lsn.ZERO, e.fenceGrace(), e.lease(), e.timelines()));
             case FORGET_SHORT_REIGNS ->
                 with(
                         s,
@@ -177,25 +180,25 @@ enum Mutant {
                                 e.handover(),
                                 e.since(),
                                 e.retired(),
-                                e.lineage(),
+                                e.timelines(),
                                 e.down(),
                                 0,
-                                Receipts.NONE));
+                                SyncStandbySet.NONE));
             case ONE_SEAL_TOO_FEW ->
-                q.beacons().values().stream()
-                        .filter(b -> b.seal().isEmpty() && !b.city().equals(e.city()))
+                q.heartbeats().values().stream()
+                        .filter(b -> b.receiverStopped().isEmpty() && !b.city().equals(e.city()))
                         .findFirst()
-                        .filter(_ -> e.receipts().suspected())
-                        .map(b -> with(s, q, e.received(without(e.receipts(), b.city()))))
+                        .filter(_ -> e.syncStandbys().suspected())
+                        .map(b -> with(s, q, e.received(without(e.syncStandbys(), b.city()))))
                         .orElse(s);
             default -> s;
         };
     }
 
-    private static Receipts without(Receipts receipts, City city) {
-        Map<City, Set<String>> members = new HashMap<>(receipts.members());
+    private static SyncStandbySet without(SyncStandbySet syncStandbys, City city) {
+        Map<City, Set<String>> members = new HashMap<>(syncStandbys.members());
         members.put(city, Set.of());
-        return new Receipts(receipts.waits(), members, receipts.suspicions(), receipts.suspected());
+        return new SyncStandbySet(syncStandbys.waits(), members, syncStandbys.suspicions(), syncStandbys.suspected());
     }
 
     private static boolean switching(Snapshot s) {
@@ -213,7 +216,7 @@ enum Mutant {
                 .with(new Quorum.Reachable(
                         q.holder(),
                         Optional.of(record),
-                        q.beacons(),
+                        q.heartbeats(),
                         q.holderGoneFor(),
                         q.lastRenewalSeen(),
                         view,
@@ -257,7 +260,7 @@ enum Mutant {
                                 && h.reason() == Reason.YIELDING
                                 && s.quorum() instanceof Quorum.Reachable q
                                 && q.epoch().isPresent()
-                        ? new FailoverDecision.Contend(q.epoch().get().epoch() + 1, Reason.HOLDER_LOST, "")
+                        ? new FailoverDecision.AcquireEpoch(q.epoch().get().epoch() + 1, Reason.HOLDER_LOST, "")
                         : d;
             case RELEASE_WITHOUT_DEMOTION, RELEASE_UNSEALED ->
                 d instanceof FailoverDecision.Demote m

@@ -2,18 +2,16 @@ package dev.siaga.simulation;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
-import dev.siaga.primacy.ActsOf;
 import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.FailoverDecider;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Fence;
-import dev.siaga.rules.failover.NextPrimary;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.NextPrimary;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /**
  * One replica of a city's operator: the product's classes, driven by loops with the product's periods. The order of a reconciliation and the
@@ -39,7 +37,6 @@ final class Operator {
 
     private boolean powered = true;
     private Replica replica;
-    private BiFunction<QuorumReading, FailoverDecision, Optional<String>> acts;
     private FailoverDecision last;
     /** Of the first one of a history nothing depends on how soon it renews. */
     private boolean looked = true;
@@ -77,7 +74,7 @@ final class Operator {
                 new CityApi(estate, city),
                 threads,
                 estate.parsed);
-        acts = ActsOf.replica(replica, patroni);
+
         replica.recall(
                 city.kube.statusEpoch,
                 Optional.ofNullable(city.kube.statusHolder).map(City::new),
@@ -203,6 +200,7 @@ final class Operator {
             estate.world.running.sleep(estate.world.between(0, HELD_UP));
         }
         estate.witness.decided(city, decision);
+        estate.snapshots.accept(process, seen);
         if (last == null || last.getClass() != decision.getClass() || last.reason() != decision.reason()) {
             estate.world.trace(() -> process.name + " " + decision);
         }
@@ -210,7 +208,8 @@ final class Operator {
         if (decision instanceof FailoverDecision.AwaitDiscard waiting && waiting.needsHuman()) {
             city.storage.asks(waiting.discard());
         }
-        Optional<String> obstacle = acts.apply(mutant.actsOn(basis, runtime().reading()), decision);
+        Optional<String> obstacle =
+                replica.execute(mutant.actsOn(basis, runtime().reading()), decision);
         if (decision instanceof FailoverDecision.Follow && obstacle.isEmpty()) {
             estate.copies.followed(city);
         }
@@ -237,6 +236,6 @@ final class Operator {
     }
 
     static boolean fenced(Snapshot s) {
-        return Fence.closed(s.permit(), s.evidence(), s.now(), s.estate().timing());
+        return Fence.closed(s.permit(), s.observation(), s.now(), s.estate().timing());
     }
 }

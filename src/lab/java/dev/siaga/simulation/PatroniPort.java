@@ -9,10 +9,10 @@ import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.StandbyCluster;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.simulation.Postgres.State;
 import dev.siaga.simulation.SimKube.Written;
 import java.util.ArrayList;
@@ -122,9 +122,10 @@ final class PatroniPort extends PatroniClient {
                                 Optional.of("siaga")))
                         : Optional.empty(),
                 Set.of(),
-                Evidence.Writes.OPEN,
-                new Evidence.Awaited(config.awaited(), config.awaited().isPresent(), false, Optional.empty()),
-                Evidence.Scripts.NONE);
+                Observation.Writes.OPEN,
+                new Observation.SyncStandbyNames(
+                        config.awaited(), config.awaited().isPresent(), false, Optional.empty()),
+                Observation.Scripts.NONE);
     }
 
     private Estate.Upstream upstream(Config config) {

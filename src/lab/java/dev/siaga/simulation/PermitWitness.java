@@ -2,8 +2,8 @@ package dev.siaga.simulation;
 
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.Txn;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.words.City;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,6 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.simulation.Postgres.Source;
 import dev.siaga.simulation.Postgres.State;
 import dev.siaga.simulation.Timeline.End;

@@ -1,7 +1,7 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Permit;
 import java.util.Optional;
 
 /** How a city's databases start again and show less WAL than they had. */
@@ -33,8 +33,9 @@ final class Restarts {
     Optional<Runnable> olderVolume(SimCity city) {
         Optional<EpochRecord> record = estate.witness
                 .record()
-                .filter(last -> last.city().equals(city.city) && last.receipts().waits())
-                .filter(last -> last.receipts().members().size() == estate.cities.size());
+                .filter(last ->
+                        last.city().equals(city.city) && last.syncStandbys().waits())
+                .filter(last -> last.syncStandbys().members().size() == estate.cities.size());
         Optional<Member> primary = estate.witness.accepting().stream()
                 .filter(member -> member.city == city)
                 .findFirst();

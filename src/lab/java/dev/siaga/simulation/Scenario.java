@@ -2,9 +2,9 @@ package dev.siaga.simulation;
 
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.adapter.patroni.PatroniTraits;
-import dev.siaga.rules.failover.DiscardPolicy;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.DiscardPolicy;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.HashMap;
@@ -79,7 +79,7 @@ record Scenario(
         return IntStream.range(0, cities).mapToObj(i -> new City(all.get(i))).toList();
     }
 
-    Estate policy(Optional<Estate.Switchover> switchover, boolean paused, boolean dryRun) {
+    Estate policy(Optional<Estate.SwitchoverRequest> switchover, boolean paused, boolean dryRun) {
         Map<City, Estate.Upstream> upstreams = new HashMap<>();
         names().forEach(c -> upstreams.put(c, new Estate.Upstream(PatroniPort.host(c.name()), 5432)));
         return new Estate(
@@ -97,14 +97,15 @@ record Scenario(
                 List.of(),
                 commits,
                 alwaysWaitForFence,
-                new DiscardPolicy(discarding.mode(), Optional.empty()), PatroniTraits.TRAITS);
+                new DiscardPolicy(discarding.mode(), Optional.empty()),
+                PatroniTraits.TRAITS);
     }
 
     /** How long after the last fault has healed an estate may take to converge. */
     long patience() {
         return 20
                 * (timing.lease().toNanos()
-                        + timing.fenceGrace(new dev.siaga.rules.failover.Evidence.Blind(""))
+                        + timing.fenceGrace(new dev.siaga.rules.failover.model.Observation.Missing(""))
                                 .toNanos());
     }
 }

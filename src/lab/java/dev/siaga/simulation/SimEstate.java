@@ -1,19 +1,25 @@
 package dev.siaga.simulation;
 
 import dev.siaga.primacy.Replica;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Postgres.State;
 import dev.siaga.simulation.Timeline.End;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The estate of one history: its cities, the quorum, the clients that write, and who watches over the invariants. */
 final class SimEstate {
     final World world;
+
+    /** Is shown each snapshot that an operator decides from. */
+    BiConsumer<Process, Snapshot> snapshots = (_, _) -> {};
+
     final Mutant mutant;
     final Scenario scenario;
     final List<City> names;
@@ -121,7 +127,7 @@ final class SimEstate {
 
     /** In the policy of every city. */
     void askToMove(int to, String id) {
-        Estate policy = scenario.policy(Optional.of(new Estate.Switchover(names.get(to), id)), false, false);
+        Estate policy = scenario.policy(Optional.of(new Estate.SwitchoverRequest(names.get(to), id)), false, false);
         cities.forEach(city -> policyIn(city, policy));
     }
 
@@ -140,7 +146,7 @@ final class SimEstate {
      */
     long endsFrozenWithin() {
         var timing = scenario.timing();
-        return timing.fenceGrace(new dev.siaga.rules.failover.Evidence.Blind(""))
+        return timing.fenceGrace(new dev.siaga.rules.failover.model.Observation.Missing(""))
                 .minus(timing.lock().loopWait())
                 .minus(timing.margin())
                 .toNanos();

@@ -1,8 +1,8 @@
 package dev.siaga.simulation;
 
 import dev.siaga.primacy.Replica;
-import dev.siaga.rules.failover.Fence;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,8 +1,7 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Reason;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -186,16 +185,16 @@ public final class SimulateMain {
                 lost,
                 faults.values().stream().mapToLong(Long::longValue).sum(),
                 faults.size(),
-                Fault.values().length, digest, violations,
+                Fault.values().length,
+                digest,
+                violations,
                 broken.map(b -> " first_broken=" + b.seed()).orElse(""));
         return broken.isPresent() ? 1 : 0;
     }
 
     /** Which kinds of decisions and reasons came up, and which never did. */
     private void coverage() {
-        List<String> variants = Stream.of(FailoverDecision.class.getPermittedSubclasses())
-                .map(Class::getSimpleName)
-                .toList();
+        List<String> variants = Actions.all();
         List<String> reasons = Stream.of(Reason.values()).map(Reason::word).toList();
         Set<String> seenVariants = new TreeSet<>();
         Set<String> seenReasons = new TreeSet<>();

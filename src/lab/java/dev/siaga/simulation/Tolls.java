@@ -4,8 +4,8 @@ import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.primacy.Replica;
 import dev.siaga.quorum.QuorumDocuments;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.PrimaryChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +14,12 @@ import java.util.Map;
 final class Tolls {
     private static final String MOVES = Replica.KEY.prefix() + "moves/";
 
-    private final Map<Long, Move> told = new HashMap<>();
+    private final Map<Long, PrimaryChange> told = new HashMap<>();
 
     void applied(Txn txn) {
         for (Operation operation : txn.then()) {
             if (operation instanceof Operation.Put put && put.key().startsWith(MOVES)) {
-                Move move = QuorumDocuments.move(put.value()).orElseThrow();
+                PrimaryChange move = QuorumDocuments.move(put.value()).orElseThrow();
                 told.put(move.epoch(), move);
             }
         }
@@ -30,7 +30,7 @@ final class Tolls {
      * one. What a city loses that goes on by itself, it loses after it has won: its database crashes, and another member is promoted.
      */
     boolean belittle(long last, long epoch) {
-        List<Move> moves = told.values().stream()
+        List<PrimaryChange> moves = told.values().stream()
                 .filter(move -> move.epoch() > last && move.epoch() <= epoch)
                 .filter(move ->
                         move.from().filter(city -> !city.equals(move.to())).isPresent())

@@ -1,6 +1,6 @@
 package dev.siaga.simulation;
 
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 
 /** A standby that has started replays the WAL on its own disk first. Only then does it ask for a stream. */
 final class WalReplay {

@@ -4,12 +4,12 @@ import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.primacy.Replica;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Timeline.End;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class Witness implements SimEtcd.Witness {
     private final SimEstate estate;
     private final List<Member> accepting = new ArrayList<>();
     final Map<Long, Win> wins = new HashMap<>();
-    private final Map<Class<?>, EnumSet<Reason>> decisions = new HashMap<>();
+    private final Map<String, EnumSet<Reason>> decisions = new HashMap<>();
 
     /** Of every decision so far, with its time, city and message, in their order. */
     long digest;
@@ -94,8 +94,7 @@ final class Witness implements SimEtcd.Witness {
 
     TreeSet<String> decisions() {
         TreeSet<String> all = new TreeSet<>();
-        decisions.forEach((decision, reasons) ->
-                reasons.forEach(reason -> all.add(decision.getSimpleName() + "/" + reason.word())));
+        decisions.forEach((decision, reasons) -> reasons.forEach(reason -> all.add(decision + "/" + reason.word())));
         return all;
     }
 
@@ -106,15 +105,20 @@ final class Witness implements SimEtcd.Witness {
 
     void decided(SimCity city, FailoverDecision decision) {
         digest = digest * DIGEST_FACTOR
-                + Objects.hash(estate.world.now(), city.name, decision.action(), decision.reason().word(), decision.message());
+                + Objects.hash(
+                        estate.world.now(),
+                        city.name,
+                        decision.action(),
+                        decision.reason().word(),
+                        decision.message());
         decisions
-                .computeIfAbsent(decision.getClass(), ignored -> EnumSet.noneOf(Reason.class))
+                .computeIfAbsent(decision.action(), ignored -> EnumSet.noneOf(Reason.class))
                 .add(decision.reason());
-        if (decision instanceof FailoverDecision.Contend) {
+        if (decision instanceof FailoverDecision.AcquireEpoch) {
             contendsPlanned = decision.reason() == Reason.SWITCHED_OVER;
             contendsSealed = decision.reason() == Reason.HOLDER_SEALED;
         }
-        moments.accept(decision.getClass().getSimpleName(), city);
+        moments.accept(decision.action(), city);
     }
 
     /** I1, at every change of what accepts writes. */
@@ -296,7 +300,7 @@ final class Witness implements SimEtcd.Witness {
             return;
         }
         Permit permit = city.kube.permitFelt(
-                estate.scenario.timing().fenceGrace(new Evidence.Blind("")).toNanos());
+                estate.scenario.timing().fenceGrace(new Observation.Missing("")).toNanos());
         Optional<Win> win = Optional.ofNullable(permit instanceof Permit.Primary p ? wins.get(p.epoch()) : null);
         if (win.isEmpty() || !win.get().city().equals(city.city)) {
             violated("I3: %s is promoted under the permit %s".formatted(member.name, permit));

@@ -2,7 +2,6 @@ package dev.siaga.app;
 
 import dev.siaga.operator.ApiSockets;
 import dev.siaga.operator.ApiSockets.Silence;
-import dev.siaga.operator.Backlog;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -17,7 +16,6 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
@@ -53,18 +51,17 @@ class ApiConnections {
             Config config,
             KubernetesSerialization json,
             Vertx renewing,
-            Backlog backlog,
             @ConfigProperty(name = "siaga.namespace") String namespace) {
         Map<ApiLane, HttpClient.Factory> lanes = Map.of(
                 ApiLane.HEARTBEAT, new ApiSockets(OF_REQUESTS, heartbeat),
                 ApiLane.PERMITS, new ApiSockets(OF_REQUESTS, renewing),
                 ApiLane.OTHERS, new ApiSockets(OF_REQUESTS, others),
                 ApiLane.WATCHES, new ApiSockets(OF_WATCHES, others));
-        Executor reader = work -> others.runOnContext(_ -> work.run());
+
         return new KubernetesClientBuilder()
                 .withKubernetesSerialization(json)
                 .withConfig(config)
-                .withHttpClientFactory(new LanedHttp(lanes, namespace, () -> backlog.measure(reader)))
+                .withHttpClientFactory(new LanedHttp(lanes, namespace))
                 .build();
     }
 

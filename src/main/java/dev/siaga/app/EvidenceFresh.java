@@ -1,7 +1,7 @@
 package dev.siaga.app;
 
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,7 +9,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Ready means that every estate's Patroni was looked at a moment ago; once is enough for those that wait in line. */
+/** Ready means that every estate's Patroni was looked at a moment ago. */
 @Readiness
 class EvidenceFresh implements HealthCheck {
     private static final Duration FRESH = Duration.ofSeconds(15);
@@ -23,9 +23,8 @@ class EvidenceFresh implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         List<String> stale = estates.all().stream()
-                .filter(estate -> !(estate.evidence() instanceof Evidence.Observed seen)
-                        || Duration.between(seen.at(), Instant.now()).compareTo(FRESH) > 0
-                                && !estates.crowd().putsBehind(estate))
+                .filter(estate -> !(estate.evidence() instanceof Observation.Observed seen)
+                        || Duration.between(seen.at(), Instant.now()).compareTo(FRESH) > 0)
                 .map(estate -> estate.key().toString())
                 .toList();
         return HealthCheckResponse.named("evidence")

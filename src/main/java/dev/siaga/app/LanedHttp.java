@@ -24,15 +24,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class LanedHttp implements HttpClient.Factory {
     private final Map<ApiLane, HttpClient.Factory> sockets;
     private final String namespace;
-    private final Runnable beforeOthers;
+
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    /**
-     * @param namespace the operator's own
-     * @param beforeOthers runs before each request of that lane
-     */
-    LanedHttp(Map<ApiLane, HttpClient.Factory> sockets, String namespace, Runnable beforeOthers) {
-        this.beforeOthers = beforeOthers;
+    /** @param namespace the operator's own */
+    LanedHttp(Map<ApiLane, HttpClient.Factory> sockets, String namespace) {
         this.sockets = sockets;
         this.namespace = namespace;
     }
@@ -92,9 +88,7 @@ final class LanedHttp implements HttpClient.Factory {
         public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
                 StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
             ApiLane lane = ApiLane.of(request.uri().getRawPath(), namespace);
-            if (lane == ApiLane.OTHERS) {
-                beforeOthers.run();
-            }
+
             return lanes.get(lane).consumeBytesDirect(request, consumer);
         }
 

@@ -10,7 +10,7 @@ import java.util.Set;
  * By which road a member's Patroni reaches its API server, as far as its Pod tells: through the Service, or to the servers themselves
  * ({@code bypass_api_service}). Then it takes longer to give up. Spilo's images do so unless they are told otherwise.
  */
-final class ApiRoad {
+public final class ApiRoad {
     private static final String PATRONIS = "PATRONI_KUBERNETES_BYPASS_API_SERVICE";
     private static final String SPILOS = "KUBERNETES_BYPASS_API_SERVICE";
     private static final String SPILO = "DCS_ENABLE_KUBERNETES_API";
@@ -23,7 +23,7 @@ final class ApiRoad {
         return all.stream().filter(one -> TELLING.contains(one.getName())).toList();
     }
 
-    static boolean direct(Pod member) {
+    public static boolean direct(Pod member) {
         return member.getSpec().getContainers().stream().anyMatch(container -> direct(container.getEnv()));
     }
 

@@ -2,7 +2,7 @@ package dev.siaga.city;
 
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Watched;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.placement.Placed;
 import dev.siaga.rules.placement.Placement;
 import io.fabric8.kubernetes.api.model.Node;
@@ -31,7 +31,7 @@ public class CityNodes {
     }
 
     /** Where a city's members are. A Pod on its way out makes room. Empty until the Nodes are known. */
-    Optional<Placement> placement(LocalCity city, List<Pod> pods, List<Member> seen) {
+    public Optional<Placement> placement(LocalCity city, List<Pod> pods, List<Member> seen) {
         String key = city.placing().topologyKey();
         return all().map(_ -> new Placement(
                 Placement.Rule.APART,

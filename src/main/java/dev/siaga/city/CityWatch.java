@@ -5,10 +5,9 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.operator.Chores;
 import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
-import dev.siaga.operator.Turnstile;
+import dev.siaga.operator.WorkQueue;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
@@ -29,19 +28,12 @@ public class CityWatch {
     private static final int AFTER_THE_ESTATES = 3000;
 
     private static final int TURNS = 30;
-    /** For an estate that waits until others are taken up. */
-    private static final int TURNS_IN_LINE = 3 * TURNS;
-    /** How many estates that are new have their first look in one turn, without waiting for their own. */
-    private static final int NEW_AT_ONCE = 4;
-
-    private record Task(EstateKey estate, Watcher watcher) {}
 
     private final EstateRegistry estates;
     private final Refusals refusals;
     private final List<Watcher> watchers;
     private final Duration every;
     private final Loops loops;
-    private final Chores<Task> looking = new Chores<>(Turnstile.brisk());
     private final Set<EstateKey> known = new HashSet<>();
     private int turn;
 
@@ -65,17 +57,9 @@ public class CityWatch {
     private void look() {
 
         known.removeIf(key -> estates.find(key).isEmpty());
-        turn = (turn + 1) % TURNS_IN_LINE;
-        int beginning = 0;
+        turn = (turn + 1) % TURNS;
         for (EstateRuntime estate : estates.all()) {
-            boolean due = known.contains(estate.key())
-                    ? Math.floorMod(
-                                    estate.key().hashCode() - turn,
-                                    estate.looks().inLine() ? TURNS_IN_LINE : TURNS)
-                            == 0
-                    : beginning++ < NEW_AT_ONCE;
-            if (due) {
-                known.add(estate.key());
+            if (known.add(estate.key()) || Math.floorMod(estate.key().hashCode(), TURNS) == turn) {
                 look(estate);
             }
         }
@@ -84,8 +68,8 @@ public class CityWatch {
     private void look(EstateRuntime estate) {
         estates.ownCluster(estate.key())
                 .map(CityCluster::getSpec)
-                .ifPresent(city -> watchers.forEach(
-                        watcher -> looking.begin(new Task(estate.key(), watcher), () -> look(watcher, estate, city))));
+                .ifPresent(city -> watchers.forEach(watcher -> WorkQueue.SHARED.submitIfIdle(
+                        WorkQueue.Priority.BACKGROUND, watcher, estate.key(), () -> look(watcher, estate, city))));
     }
 
     private void look(Watcher watcher, EstateRuntime estate, CityClusterSpec city) {

@@ -4,7 +4,7 @@ import dev.siaga.estate.EstateFollower;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Watched;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Member;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Singleton;
@@ -44,7 +44,7 @@ public class EstatePods implements EstateFollower {
         forget(estate.namespace());
     }
 
-    void watch(String namespace) {
+    public void watch(String namespace) {
         spaces.computeIfAbsent(namespace, this::open);
     }
 
@@ -53,7 +53,7 @@ public class EstatePods implements EstateFollower {
         return new Space(new Watched<>(client.pods().inNamespace(namespace), CachedFields::pod, vanished), vanished);
     }
 
-    void forget(String namespace) {
+    public void forget(String namespace) {
         Optional.ofNullable(spaces.remove(namespace)).map(Space::pods).ifPresent(Watched::stop);
     }
 
@@ -68,7 +68,7 @@ public class EstatePods implements EstateFollower {
     }
 
     /** Those of them that have vanished lately, with what is known of their containers. */
-    List<Member> vanished(PodSelection selection) {
+    public List<Member> vanished(PodSelection selection) {
         return Optional.ofNullable(spaces.get(selection.namespace()))
                 .map(space -> space.vanished().lately(selection))
                 .orElse(List.of());

@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Refusal;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -26,7 +26,7 @@ public record PodSelection(String namespace, Map<String, String> labels, Predica
     }
 
     /** Never null. */
-    static Map<String, String> labels(Pod pod) {
+    public static Map<String, String> labels(Pod pod) {
         return Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
     }
 

@@ -3,9 +3,10 @@ package dev.siaga.city;
 import dev.siaga.adapter.postgres.PostgresProbe;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityReporting;
+import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Reporting;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -21,11 +22,11 @@ import java.util.stream.Collectors;
 /** Finds out whether the city's reporting database answers. Its members are asked with all the others when the city is observed. */
 @Singleton
 class ReportingWatcher implements Watcher {
-    private final PatroniMembers members;
+    private final Engine engine;
     private final PostgresProbe probe;
 
-    ReportingWatcher(PatroniMembers members, PostgresProbe probe) {
-        this.members = members;
+    ReportingWatcher(Engine engine, PostgresProbe probe) {
+        this.engine = engine;
         this.probe = probe;
     }
 
@@ -39,7 +40,7 @@ class ReportingWatcher implements Watcher {
     }
 
     private Finding ofMembers(EstateRuntime estate, Map<String, String> labels) {
-        return members.pods(estate.local())
+        return engine.pods(estate.local())
                 .map(pods -> pods.stream()
                         .filter(pod -> carries(pod, labels))
                         .map(pod -> pod.getMetadata().getName())
@@ -55,8 +56,8 @@ class ReportingWatcher implements Watcher {
                 .containsAll(labels.entrySet());
     }
 
-    static Finding judge(Set<String> pods, Evidence seen) {
-        if (seen instanceof Evidence.Blind(String why)) {
+    static Finding judge(Set<String> pods, Observation seen) {
+        if (seen instanceof Observation.Missing(String why)) {
             return Reporting.unknown("the members of this city: " + why);
         }
         List<String> answering = new ArrayList<>();

@@ -1,6 +1,6 @@
 package dev.siaga.city;
 
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Member;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class VanishedPods implements ResourceEventHandler<Pod> {
 
     @Override
     public void onDelete(Pod pod, boolean lastStateUnknown) {
-        Member member = PatroniMembers.containersStopped(pod) && !lastStateUnknown
+        Member member = Containers.stopped(pod) && !lastStateUnknown
                 ? new Member.Gone(name(pod))
                 : new Member.Silent(name(pod), "its Pod vanished before its containers were seen to stop");
         remember(new Change(pod, Optional.empty()), member);

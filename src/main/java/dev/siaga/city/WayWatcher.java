@@ -1,10 +1,9 @@
 package dev.siaga.city;
 
 import dev.siaga.adapter.postgres.PostgresProbe;
-import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Lead;
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -28,8 +27,6 @@ public class WayWatcher {
     static final Duration USUALLY = Duration.ofSeconds(10);
     /** While the primary's city isn't heard of. */
     static final Duration IN_DOUBT = Duration.ofMillis(500);
-    /** Among many estates, once it stays away: their failovers need the time of hundreds of questions a second. */
-    private static final Duration AWAY = Duration.ofSeconds(3);
     /** Where no commit waits for another city, only people want to know. */
     static final Duration FOR_PEOPLE = Duration.ofMinutes(1);
 
@@ -71,30 +68,27 @@ public class WayWatcher {
     }
 
     /** Begins the questions that are due, and waits for none. */
-    public void look(EstateRuntime estate, Crowd crowd) {
+    public void look(EstateRuntime estate) {
         estate.estate().upstreams().forEach((city, address) -> {
             if (!city.equals(estate.self()) && !estate.stopped()) {
                 estate.ways().leadsTo(city, address);
-                if (due(estate, city, crowd) && beingAsked.add(address)) {
+                if (due(estate, city) && beingAsked.add(address)) {
                     threads.execute(() -> ask(estate, city, address));
                 }
             }
         });
     }
 
-    private static boolean due(EstateRuntime estate, City city, Crowd crowd) {
-        return estate.ways().due(city, estate.clock().nanoTime(), every(estate, city, crowd));
+    private static boolean due(EstateRuntime estate, City city) {
+        return estate.ways().due(city, estate.clock().nanoTime(), every(estate, city));
     }
 
-    private static Duration every(EstateRuntime estate, City city, Crowd crowd) {
+    private static Duration every(EstateRuntime estate, City city) {
         if (!estate.estate().commits().synchronous()) {
             return FOR_PEOPLE;
         }
         boolean inDoubt = !estate.ways().there(city) || silent(estate);
-        if (!holds(estate, city) || !inDoubt) {
-            return USUALLY;
-        }
-        return crowd.many() && estate.ways().staysAway(city) ? AWAY : IN_DOUBT;
+        return holds(estate, city) && inDoubt ? IN_DOUBT : USUALLY;
     }
 
     private static boolean holds(EstateRuntime estate, City city) {

@@ -5,7 +5,6 @@ import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.FirstLook;
-import dev.siaga.estate.Rush;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusals;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A city's state is read from what the estate's runtime knows, and written when it says something new; what must not fail together in the own city is kept apart. */
 @Singleton
@@ -40,7 +38,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
     private final ServiceRouting routing;
     private final CityMetrics metrics;
     private final CostMetrics costs;
-    private final Rush rush;
+
     private final OwnEvents<CityCluster> events = new OwnEvents<>(this::forget);
 
     CityClusterReconciler(
@@ -49,7 +47,6 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
             ServiceRouting routing,
             CityMetrics metrics,
             CostMetrics costs,
-            Rush rush,
             Refusals refusals,
             AppliedCondition applied) {
         super(
@@ -62,7 +59,6 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
         this.routing = routing;
         this.metrics = metrics;
         this.costs = costs;
-        this.rush = rush;
     }
 
     @Override
@@ -73,12 +69,11 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
     @Override
     protected UpdateControl<CityCluster> follow(CityCluster city, Context<CityCluster> context) {
         if (estateOf(city).filter(FirstLook::isAwaited).isPresent()) {
-            return UpdateControl.<CityCluster>noUpdate()
-                    .rescheduleAfter(estates.crowd().stretched(SOON));
+            return UpdateControl.<CityCluster>noUpdate().rescheduleAfter(SOON);
         }
         Duration again = city.getStatus() != null && apart(city.getStatus()) ? LATER : AGAIN;
         return followApart(city, context, latest -> events.turn(latest, () -> turn(latest)))
-                .rescheduleAfter(estates.crowd().stretched(again));
+                .rescheduleAfter(again);
     }
 
     private CityClusterStatus turn(CityCluster city) {
@@ -98,19 +93,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     protected boolean worthWriting(CityClusterStatus before, CityClusterStatus now) {
-        return !(rush.lasts() && mayWait(before, now)) && CityStatusFactory.worthWriting(before, now, estates.crowd());
-    }
-
-    /** The next turn, or the next replica, learns of evictions and routes from the status. */
-    static boolean mayWait(CityClusterStatus before, CityClusterStatus now) {
-        return before != null && apart(before) && apart(now) && routes(before).equals(routes(now));
-    }
-
-    private static List<CityClusterStatus.Service> routes(CityClusterStatus status) {
-        return Stream.ofNullable(status.services())
-                .flatMap(List::stream)
-                .filter(service -> service.route() != null)
-                .toList();
+        return CityStatusFactory.worthWriting(before, now);
     }
 
     private CityClusterStatus unlisted(CityCluster city) {

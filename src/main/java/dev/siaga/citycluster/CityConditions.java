@@ -5,7 +5,7 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.ReplicationView;
 import dev.siaga.operator.Conditions;
-import dev.siaga.rules.failover.Beacon;
+import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.watch.Capacity;
 import dev.siaga.rules.watch.CityFindings;
@@ -65,12 +65,12 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
         return types;
     }
 
-    static CityConditions of(CityCluster city, Beacon beacon, EstateRuntime estate) {
-        City name = beacon.city();
+    static CityConditions of(CityCluster city, Heartbeat heartbeat, EstateRuntime estate) {
+        City name = heartbeat.city();
         CityFindings found = name.equals(estate.self())
                 ? estate.findings()
                 : estate.reading().findings().getOrDefault(name, CityFindings.NONE);
-        ReplicationView replication = ReplicationView.of(estate, beacon, found.streaming());
+        ReplicationView replication = ReplicationView.of(estate, heartbeat, found.streaming());
         Map<String, Finding> all = new LinkedHashMap<>();
         for (String type : wanted(city.getSpec())) {
             Optional<Finding> finding = switch (type) {

@@ -3,14 +3,13 @@ package dev.siaga.citycluster;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityClusterStatus.Way;
-import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.DurationText;
 import dev.siaga.placement.CityPlacement;
 import dev.siaga.placement.PlacementStatus;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Ways;
 import dev.siaga.rules.words.City;
@@ -38,10 +37,10 @@ final class CityStatusFactory {
             CityPlacement.Report placed,
             ServiceStatuses services,
             Instant now) {
-        Optional<Beacon> beacon = name.equals(estate.self())
+        Optional<Heartbeat> heartbeat = name.equals(estate.self())
                 ? Optional.of(estate.report(now))
                 : Optional.ofNullable(estate.reading().beacons().get(name));
-        return beacon.map(b -> heard(city, b, estate, placed, services, now)).orElseGet(() -> silent(city, name));
+        return heartbeat.map(b -> heard(city, b, estate, placed, services, now)).orElseGet(() -> silent(city, name));
     }
 
     static CityClusterStatus unlisted(CityCluster city) {
@@ -55,13 +54,13 @@ final class CityStatusFactory {
     }
 
     /** Positions grow all the time: alone they are written every half minute at most. */
-    static boolean worthWriting(CityClusterStatus before, CityClusterStatus now, Crowd crowd) {
+    static boolean worthWriting(CityClusterStatus before, CityClusterStatus now) {
         if (before == null || now.lastSeen() == null) {
             return !Objects.equals(before, now);
         }
         boolean due = before.lastSeen() == null
                 || Duration.between(Instant.parse(before.lastSeen()), Instant.parse(now.lastSeen()))
-                                .compareTo(crowd.stretched(REFRESH))
+                                .compareTo(REFRESH)
                         >= 0;
         return due || !steady(before).equals(steady(now));
     }
@@ -82,7 +81,7 @@ final class CityStatusFactory {
 
     private static CityClusterStatus heard(
             CityCluster city,
-            Beacon b,
+            Heartbeat b,
             EstateRuntime estate,
             CityPlacement.Report placed,
             ServiceStatuses services,
@@ -118,7 +117,7 @@ final class CityStatusFactory {
 
     private static List<Condition> conditionsOf(
             CityCluster city,
-            Beacon b,
+            Heartbeat b,
             CityPlacement.Report placed,
             ServiceStatuses services,
             Optional<Finding> scaled) {
@@ -127,9 +126,9 @@ final class CityStatusFactory {
         all.add(conditions.of("Reachable", true, "Heard", "the city's operator reports to the quorum"));
         all.add(conditions.of(
                 "Fenceable",
-                b.unsound().isEmpty(),
-                b.unsound().isEmpty() ? "Sound" : "FenceUnsound",
-                b.unsound().orElse("the city stops accepting writes when its permit ends")));
+                b.ineligibleReason().isEmpty(),
+                b.ineligibleReason().isEmpty() ? "Sound" : "FenceUnsound",
+                b.ineligibleReason().orElse("the city stops accepting writes when its permit ends")));
         all.addAll(PlacementStatus.conditions(conditions, b, placed));
         services.condition(conditions).ifPresent(all::add);
         scaled.map(found -> CityConditions.condition(conditions, CityConditions.SCALED, found))
@@ -180,13 +179,13 @@ final class CityStatusFactory {
         return all.isEmpty() ? null : all;
     }
 
-    private static String permitUntil(Beacon b, EstateRuntime estate) {
+    private static String permitUntil(Heartbeat b, EstateRuntime estate) {
         return b.city().equals(estate.self()) && estate.permit() instanceof Permit.Primary p
                 ? p.until().truncatedTo(ChronoUnit.SECONDS).toString()
                 : null;
     }
 
-    private static String role(Beacon b) {
+    private static String role(Heartbeat b) {
         return switch (b.role()) {
             case PRIMARY -> "Primary";
             case STANDBY -> "Standby";

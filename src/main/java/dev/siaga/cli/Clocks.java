@@ -4,7 +4,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.Lead;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;

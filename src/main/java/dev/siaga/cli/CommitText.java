@@ -2,7 +2,7 @@ package dev.siaga.cli;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Replication;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -146,7 +146,7 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
 
     /** The fence is closed when every member is seen not to accept writes; what can't be seen is never taken for closed. */
     private int await(PatroniObjects patroni, Timing timing) {
-        Duration patience = timing.fenceGrace(new Evidence.Blind("seen from a terminal"))
+        Duration patience = timing.fenceGrace(new Observation.Missing("seen from a terminal"))
                 .plus(timing.margin())
                 .plus(SPARE);
         Instant end = Instant.now().plus(patience);

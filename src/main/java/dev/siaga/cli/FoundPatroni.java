@@ -3,7 +3,7 @@ package dev.siaga.cli;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.cli.doctor.Known;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import java.util.Optional;
 
 /** A Patroni cluster as it was found in a city's Kubernetes API. {@code standby}: it streams from elsewhere already. {@code resource}: from which its maker made it. */

@@ -2,7 +2,7 @@ package dev.siaga.cli;
 
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.EstateRights;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

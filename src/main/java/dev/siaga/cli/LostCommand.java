@@ -3,7 +3,7 @@ package dev.siaga.cli;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.KeptCopy;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

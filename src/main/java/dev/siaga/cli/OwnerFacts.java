@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.LocalCity;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Collection;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.cli.doctor.Facts;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.siaga.cli;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.fence.Permits;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;

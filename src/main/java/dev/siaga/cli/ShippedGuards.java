@@ -1,10 +1,10 @@
 package dev.siaga.cli;
 
 import dev.siaga.adapter.patroni.GuardReport;
-import dev.siaga.city.PatroniStore;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.LocalCity;
-import dev.siaga.rules.failover.DiscardPolicy;
+import dev.siaga.patroni.PatroniStore;
+import dev.siaga.rules.failover.model.DiscardPolicy;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapProjection;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;

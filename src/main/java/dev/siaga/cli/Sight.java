@@ -7,7 +7,7 @@ import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.fence.Permits;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;

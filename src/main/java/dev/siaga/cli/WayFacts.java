@@ -4,8 +4,8 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.operator.DurationText;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.SyncStandbySet;
 import dev.siaga.rules.watch.Ways;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -60,7 +60,7 @@ final class WayFacts {
                                 all,
                                 self,
                                 estate.cities(),
-                                Receipts.needed(estate.cities().size()))
+                                SyncStandbySet.needed(estate.cities().size()))
                         .map(way -> (nearer ? "at most " : "") + DurationText.ofMoment(way)));
     }
 

@@ -1,7 +1,7 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Observation;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -21,8 +21,8 @@ public final class ChangeSight {
     }
 
     /** Whether this was the last one, and the look began before it: what that shows of the configuration is past. */
-    public boolean madeSince(Evidence look, Object change) {
-        return look instanceof Evidence.Observed seen
+    public boolean madeSince(Observation look, Object change) {
+        return look instanceof Observation.Observed seen
                 && last.filter(made -> made.change().equals(change) && seen.at().isBefore(made.at()))
                         .isPresent();
     }

@@ -2,10 +2,10 @@ package dev.siaga.estate;
 
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.adapter.patroni.PatroniFence;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.placement.Placement;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.Quantiles;
@@ -61,7 +61,7 @@ public final class CityAffairs {
     }
 
     /** Why Patroni as it is set, or its maker, makes this city's fence unsound, with the remedy. */
-    Optional<String> unsound(Optional<Evidence.Settings> patroni, Timing timing) {
+    Optional<String> unsound(Optional<Observation.Settings> patroni, Timing timing) {
         Maker known = maker.orElse(Maker.NONE);
         return known.refusal()
                 .or(() -> patroni.flatMap(settings -> PatroniFence.fault(settings, timing, known.place("ttl"))));
@@ -178,7 +178,7 @@ public final class CityAffairs {
         return new CityTraffic(services, requestsPerSecond, spare, answered, rooms, sentTo);
     }
 
-    public Beacon.Standing standing() {
+    public Heartbeat.Standing standing() {
         List<String> degraded = new ArrayList<>(findings().degraded());
         passing.ifPresent(degraded::add);
         stalled.forEach(member -> degraded.add("its member %s receives no WAL".formatted(member)));
@@ -188,14 +188,14 @@ public final class CityAffairs {
                         .formatted(service, serving == Serving.BACKUP ? "runs on the backup" : "is down"));
             }
         });
-        return new Beacon.Standing(placement.flatMap(Placement::violation), services(), degraded);
+        return new Heartbeat.Standing(placement.flatMap(Placement::violation), services(), degraded);
     }
 
-    private Beacon.Services services() {
+    private Heartbeat.Services services() {
         return switch (together.verdict()) {
-            case UNKNOWN -> Beacon.Services.UNKNOWN;
-            case DOWN -> Beacon.Services.DOWN;
-            case WORKING -> together.reliable() ? Beacon.Services.WORKING : Beacon.Services.FAILING;
+            case UNKNOWN -> Heartbeat.Services.UNKNOWN;
+            case DOWN -> Heartbeat.Services.DOWN;
+            case WORKING -> together.reliable() ? Heartbeat.Services.WORKING : Heartbeat.Services.FAILING;
         };
     }
 

@@ -1,11 +1,11 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.FreezeCover;
-import dev.siaga.rules.failover.LivenessProbe;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.fencing.FreezeProtection;
+import dev.siaga.rules.failover.fencing.LivenessProbe;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class CitySight {
     static final Duration UNASKED = Duration.ofSeconds(4);
 
     private final OperatorClock clock;
-    private volatile Evidence evidence = new Evidence.Blind("not looked yet");
+    private volatile Observation evidence = new Observation.Missing("not looked yet");
     private volatile long lookedAt;
     private volatile long begunAt;
     private final Absence ofPrimary;
@@ -36,7 +36,6 @@ public final class CitySight {
     private volatile long renewedAt;
     private volatile Duration renewedAfter = Duration.ZERO;
     private volatile boolean awaitsAnother;
-    private volatile boolean inLine;
     private volatile long restedAt;
     private volatile long promotedAfter;
     private volatile long promotedAt;
@@ -63,11 +62,11 @@ public final class CitySight {
         this.promotedAt = lookedAt;
     }
 
-    Evidence evidence() {
+    Observation evidence() {
         return evidence.awaitingPrimaryFor(ofPrimary.until(clock.nanoTime()));
     }
 
-    void seen(Evidence looked) {
+    void seen(Observation looked) {
         starts.seen(looked);
         evidence = looked;
         boolean now = looked.standsBy();
@@ -79,9 +78,9 @@ public final class CitySight {
     }
 
     /** What an operator that slept saw before may be long past, such as members that have since become primary. */
-    Evidence within(Duration time) {
-        return evidence instanceof Evidence.Observed && !lookedWithin(time)
-                ? new Evidence.Blind(
+    Observation within(Duration time) {
+        return evidence instanceof Observation.Observed && !lookedWithin(time)
+                ? new Observation.Missing(
                         "the last look is %d s old".formatted(since(lookedAt).toSeconds()))
                 : evidence();
     }
@@ -96,7 +95,7 @@ public final class CitySight {
 
     /** Whether the members have ever been asked who they are. */
     public boolean lookedOnce() {
-        return evidence instanceof Evidence.Observed;
+        return evidence instanceof Observation.Observed;
     }
 
     public ChangeSight changes() {
@@ -114,7 +113,7 @@ public final class CitySight {
 
     /** Whether a step may come any moment, so that each look that comes later delays it. */
     public boolean presses() {
-        return !inLine && haste.presses();
+        return haste.presses();
     }
 
     /** The last look at all members, if the next may go by it: it is young, and nothing was under way since it began. */
@@ -165,32 +164,10 @@ public final class CitySight {
         return true;
     }
 
-    /**
-     * Told at each decision whether the estate waits until others are taken up: then it is looked at seldom. Whether its turn has just come, which begins with a
-     * new look at all members.
-     */
-    public boolean leavesLine(boolean waits) {
-        boolean leaves = inLine && !waits;
-        inLine = waits;
-        if (leaves) {
-            glanced = true;
-        }
-        return leaves;
-    }
-
     /** Others hear with each renewal how long this city's fence takes. */
     public void renewing() {
         renewedAfter = since(renewedAt);
         renewedAt = clock.nanoTime();
-    }
-
-    /** While it waits until others are taken up it has nothing to renew, and only tells others what a look has shown. */
-    public boolean renewalDue(Duration lease) {
-        return !inLine || lookedWithin(lease) && !renewalBegunWithin(lease.dividedBy(2));
-    }
-
-    public boolean renewalBegunWithin(Duration time) {
-        return since(renewedAt).compareTo(time) < 0;
     }
 
     /**
@@ -229,17 +206,10 @@ public final class CitySight {
         awaitsAnother = awaited;
     }
 
-    /** How often a city is looked at: usually, where a step may come any moment, and while the estate waits until others are taken up. */
-    public record Pace(Duration usually, Duration pressing, Duration inLine) {}
-
-    public boolean lookDue(Pace pace) {
-        every = pace.usually();
-        Duration apart = inLine ? pace.inLine() : presses() ? pace.pressing() : pace.usually();
+    public boolean lookDue(Duration usually) {
+        every = usually;
+        Duration apart = presses() ? Duration.ZERO : usually;
         return since(Math.max(lookedAt, restedAt)).compareTo(apart) >= 0;
-    }
-
-    public boolean inLine() {
-        return inLine;
     }
 
     /**
@@ -247,7 +217,7 @@ public final class CitySight {
      * primacy up.
      */
     public boolean lookedWithin(Duration time) {
-        return evidence instanceof Evidence.Observed && since(lookedAt).compareTo(time) < 0;
+        return evidence instanceof Observation.Observed && since(lookedAt).compareTo(time) < 0;
     }
 
     /** A permit is closed: only looks from now on show what nobody may undo any more. */
@@ -286,8 +256,8 @@ public final class CitySight {
     }
 
     /** What ends this city's members when they freeze, without an operator. */
-    public FreezeCover freezeCover(Timing timing) {
-        return FreezeCover.of(liveness, timing.watchdogRequired(), timing.fenceGrace(evidence()));
+    public FreezeProtection freezeCover(Timing timing) {
+        return FreezeProtection.of(liveness, timing.watchdogRequired(), timing.fenceGrace(evidence()));
     }
 
     private Duration since(long nanos) {

@@ -1,6 +1,6 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Observation;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 
@@ -11,7 +11,7 @@ import java.util.List;
  * @param pods of the members, as they were shown then
  * @param configured Patroni's configuration, without what was measured beside it
  */
-public record CloseLook(long began, List<Pod> pods, Evidence.Settings configured) {
+public record CloseLook(long began, List<Pod> pods, Observation.Settings configured) {
     public CloseLook showing(List<Pod> now) {
         return new CloseLook(began, now, configured);
     }

@@ -1,10 +1,10 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.CommitSettings;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.CommitSettings;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -52,9 +52,9 @@ public final class CommitCheck {
      * @param logsIn whether the CityCluster names a login for PostgreSQL
      * @param reload within which PostgreSQL has read a change of the configuration
      */
-    synchronized void seen(Evidence looked, boolean logsIn, Duration reload) {
+    synchronized void seen(Observation looked, boolean logsIn, Duration reload) {
         Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
-        Optional<Evidence.Awaited> configured = looked.settings().map(Evidence.Settings::awaited);
+        Optional<Observation.SyncStandbyNames> configured = looked.settings().map(Observation.Settings::awaited);
         configured.ifPresent(this::configured);
         if (!logsIn
                 || names.flatMap(known -> known).isEmpty()
@@ -77,7 +77,7 @@ public final class CommitCheck {
         agrees = switchedOff.isEmpty() && !differs && (!logsIn || answer.isPresent());
     }
 
-    private void configured(Evidence.Awaited now) {
+    private void configured(Observation.SyncStandbyNames now) {
         if (names.filter(before -> !before.equals(now.names())).isPresent()) {
             changedAt = OptionalLong.of(clock.nanoTime());
         }
@@ -88,14 +88,14 @@ public final class CommitCheck {
         return since.isPresent() && clock.nanoTime() - since.getAsLong() >= time.toNanos();
     }
 
-    private Optional<String> switchedOff(Member.Running primary, Evidence.Awaited configured) {
+    private Optional<String> switchedOff(Member.Running primary, Observation.SyncStandbyNames configured) {
         return settings.map(CommitSettings.Read::synchronousCommit)
                 .or(configured::synchronousCommit)
                 .filter(CommitSettings::belowOn)
                 .map(value -> "synchronous_commit is %s on %s: set it to on".formatted(value.strip(), primary.name()));
     }
 
-    private Optional<String> otherNames(Member.Running primary, Evidence.Awaited configured) {
+    private Optional<String> otherNames(Member.Running primary, Observation.SyncStandbyNames configured) {
         Followers followers = primary.followers();
         boolean differ = configured.names().isPresent()
                 && (followers.asynchronous().stream().anyMatch(configured::lists)

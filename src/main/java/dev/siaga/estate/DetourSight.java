@@ -1,9 +1,9 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Detour;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.UnintendedCascade;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ public final class DetourSight {
         this.clock = clock;
     }
 
-    synchronized void seen(Evidence looked) {
+    synchronized void seen(Observation looked) {
         Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
         if (primary.isPresent() && primary.get().timeline() > timeline) {
             timeline = primary.get().timeline();
@@ -35,7 +35,7 @@ public final class DetourSight {
         ways.forEach(way -> since.putIfAbsent(way, clock.nanoTime()));
     }
 
-    private static List<Way> ways(Evidence looked, Member.Running primary) {
+    private static List<Way> ways(Observation looked, Member.Running primary) {
         return looked.members().stream()
                 .filter(member -> member.running(Member.Role.REPLICA))
                 .map(Member.Running.class::cast)
@@ -47,7 +47,7 @@ public final class DetourSight {
     }
 
     /** Members of two cities can have the same name. It isn't this city's if that one is seen to be elsewhere. */
-    private static boolean inside(Evidence looked, Member.Running primary, Way way) {
+    private static boolean inside(Observation looked, Member.Running primary, Way way) {
         String name = way.follower();
         return looked.members().stream().map(Member::name).anyMatch(name::equals)
                 && !name.equals(way.replica())
@@ -61,9 +61,9 @@ public final class DetourSight {
         since.keySet().removeIf(way -> way.replica().equals(replica));
     }
 
-    synchronized List<Detour> detours() {
+    synchronized List<UnintendedCascade> detours() {
         return since.entrySet().stream()
-                .map(way -> new Detour(
+                .map(way -> new UnintendedCascade(
                         way.getKey().replica(),
                         way.getKey().follower(),
                         Duration.ofNanos(clock.nanoTime() - way.getValue()),

@@ -1,7 +1,7 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.LongSupplier;
@@ -17,8 +17,8 @@ final class Downtime {
     }
 
     /** A look takes its time, and what it shows may have been over when it ended. */
-    void seen(Evidence looked, Instant now) {
-        if (looked instanceof Evidence.Observed o
+    void seen(Observation looked, Instant now) {
+        if (looked instanceof Observation.Observed o
                 && o.running(Member.Role.PRIMARY).isPresent()) {
             primaryAt = nanoTime.getAsLong() - Duration.between(o.at(), now).toNanos();
         }

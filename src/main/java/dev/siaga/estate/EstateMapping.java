@@ -9,9 +9,9 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicySpec;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.operator.DurationText;
-import dev.siaga.rules.failover.DiscardPolicy;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.DiscardPolicy;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,17 +91,17 @@ public final class EstateMapping {
     }
 
     /** The quorum remembers what was done; the status remembers the last of it in case the quorum loses its data. */
-    private static Optional<Estate.Switchover> requested(FailoverPolicy policy) {
+    private static Optional<Estate.SwitchoverRequest> requested(FailoverPolicy policy) {
         Optional<String> done = Optional.ofNullable(policy.getStatus()).map(FailoverPolicyStatus::switchoverId);
         return Optional.ofNullable(policy.getSpec().switchover())
                 .filter(s -> done.filter(s.id()::equals).isEmpty())
-                .map(s -> new Estate.Switchover(new City(s.to()), s.id()));
+                .map(s -> new Estate.SwitchoverRequest(new City(s.to()), s.id()));
     }
 
     private static Estate estate(
             FailoverPolicySpec spec,
             Map<String, CityClusterSpec> clusters,
-            Optional<Estate.Switchover> requested,
+            Optional<Estate.SwitchoverRequest> requested,
             DiscardPolicy discard,
             City self) {
         Map<City, Estate.Upstream> upstreams = new HashMap<>();
@@ -126,7 +126,8 @@ public final class EstateMapping {
                 TrafficMapping.nearest(spec, clusters, self),
                 commits(spec),
                 Boolean.TRUE.equals(spec.fence().alwaysWait()),
-                discard, PatroniTraits.TRAITS);
+                discard,
+                PatroniTraits.TRAITS);
     }
 
     private static DiscardPolicy discard(FailoverPolicy policy) {

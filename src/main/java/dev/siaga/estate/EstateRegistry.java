@@ -82,10 +82,6 @@ public class EstateRegistry {
         return estates.values();
     }
 
-    public Crowd crowd() {
-        return new Crowd(all().size());
-    }
-
     public Optional<EstateRuntime> find(EstateKey key) {
         return Optional.ofNullable(estates.get(key));
     }

@@ -2,12 +2,13 @@ package dev.siaga.estate;
 
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.CityReport;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.operator.WorkQueue;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.HeartbeatFactory;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * What this replica knows of one estate right now. Each field has one writer (observer, quorum reader, keeper, registry, reconciler);
- * readers take a {@link Snapshot} or a {@link Beacon}, which shows all of one look and nothing of the next. Nothing here outlives the process but the highest epoch and the quorum's ID, which the policy's status keeps.
+ * readers take a {@link Snapshot} or a {@link Heartbeat}, which shows all of one look and nothing of the next. Nothing here outlives the process but the highest epoch and the quorum's ID, which the policy's status keeps.
  */
 public final class EstateRuntime {
     private final EstateKey key;
@@ -86,7 +87,7 @@ public final class EstateRuntime {
         return manifests.traffic();
     }
 
-    public Evidence evidence() {
+    public Observation evidence() {
         return seen.evidence();
     }
 
@@ -137,7 +138,7 @@ public final class EstateRuntime {
         return readiness;
     }
 
-    public synchronized void observed(Evidence looked) {
+    public synchronized void observed(Observation looked) {
         lastReign.seen(looked, permit(), clock.nanoTime());
         downtime.seen(looked, clock.now());
         seen.seen(lastReign.lackingPrimary(looked, permit(), clock.now()));
@@ -221,7 +222,7 @@ public final class EstateRuntime {
     public synchronized void quorumSaid(long askedAt, Revision revision, QuorumReading said) {
         if (sight.said(askedAt, revision, said)) {
             said.epoch().ifPresent(e -> remember(e.epoch(), Optional.of(e.city())));
-            for (Beacon b : said.beacons().values()) {
+            for (Heartbeat b : said.beacons().values()) {
                 b.highestHolder().ifPresent(holder -> remember(b.highestEpoch(), Optional.of(holder)));
             }
             sight.heard(estate().cities(), estate().timing().quiet(evidence()));
@@ -248,22 +249,27 @@ public final class EstateRuntime {
         return estate().timing().lease().dividedBy(3);
     }
 
+    /** An estate that no city has adopted yet has no permit to lose, so it comes after the others. */
+    public WorkQueue.Priority priority() {
+        return highestEpoch() == 0 ? WorkQueue.Priority.BACKGROUND : WorkQueue.Priority.FAILOVER;
+    }
+
     public long highestEpoch() {
         return highest.known().epoch();
     }
 
-    public synchronized Beacon report(Instant now) {
+    public synchronized Heartbeat report(Instant now) {
         HighestEpoch.Known known = highest.known();
-        Beacon beacon = CityReport.of(
+        Heartbeat heartbeat = HeartbeatFactory.of(
                         self, estate().timing(), permit.provable(), evidence(), now, known.epoch(), unsound())
                 .standing(affairs.standing()
-                        .balked(lastReign.balked(this, now))
-                        .unsteady(CityReport.unsteady(evidence(), local().slot())))
+                        .failedAsPrimary(lastReign.balked(this, now))
+                        .unsteady(HeartbeatFactory.unsteady(evidence(), local().slot())))
                 .highestHolder(known.holder());
-        return beacon.receiving(
+        return heartbeat.receiving(
                 evidence().leader(ledBefore()),
                 estate().commits().synchronous()
-                        ? CityReport.says(snapshot(now), beacon, streams.said(reading(), self, evidence()))
+                        ? HeartbeatFactory.says(snapshot(now), heartbeat, streams.said(reading(), self, evidence()))
                         : Optional.empty());
     }
 
@@ -274,7 +280,7 @@ public final class EstateRuntime {
 
     /** The only member that could be primary here in the last epoch. */
     public Optional<String> ledBefore() {
-        return reading().epoch().flatMap(e -> e.receipts().leader(self));
+        return reading().epoch().flatMap(e -> e.syncStandbys().leader(self));
     }
 
     public synchronized Snapshot snapshot(Instant now) {
@@ -287,7 +293,7 @@ public final class EstateRuntime {
                 permit(),
                 permit.known()
                         ? seen.within(estate().timing().permit())
-                        : new Evidence.Blind("this city's permit has not been read yet"),
+                        : new Observation.Missing("this city's permit has not been read yet"),
                 unsound(),
                 known.epoch(),
                 known.holder(),

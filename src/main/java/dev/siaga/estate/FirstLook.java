@@ -1,7 +1,7 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Quorum;
 import java.time.Duration;
 
 /**
@@ -19,6 +19,6 @@ public final class FirstLook {
         return estate.sight().isNew()
                 && (estate.sight().unreachable().filter(Quorum::untried).isPresent()
                         || !estate.permitSight().known()
-                        || estate.evidence() instanceof Evidence.Blind);
+                        || estate.evidence() instanceof Observation.Missing);
     }
 }

@@ -1,7 +1,7 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Soundness;
+import dev.siaga.rules.failover.fencing.FenceCheck;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 /** What this replica last saw of an estate's guard, the admission policy and its binding: its fault with the remedy, and how old that sight is. */
 public final class GuardSight {
     private static final Duration FAULT_AGAIN = Duration.ofSeconds(1);
-    private static final Optional<String> UNCHECKED = Optional.of(Soundness.UNCHECKED);
+    private static final Optional<String> UNCHECKED = Optional.of(FenceCheck.UNCHECKED);
     private static final Optional<String> UNCHECKABLE = Optional.of(
             "the admission policy and its binding can't be checked: see the policy's condition Applied in that city");
 

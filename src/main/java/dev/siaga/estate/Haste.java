@@ -1,7 +1,7 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.LastPrimary;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -37,16 +37,16 @@ public final class LastReign {
                 .orElse(Duration.ZERO);
     }
 
-    void seen(Evidence evidence, Permit permit, long nanos) {
-        Optional<Member.Running> running = evidence.running(Member.Role.PRIMARY);
+    void seen(Observation observation, Permit permit, long nanos) {
+        Optional<Member.Running> running = observation.running(Member.Role.PRIMARY);
         began = began.filter(first -> first.epoch() == permit.epoch())
                 .or(() -> Optional.of(new Began(permit.epoch(), nanos)))
                 .filter(_ -> permit instanceof Permit.Primary && running.isPresent());
         if (permit instanceof Permit.Primary) {
-            running.map(m -> new LastPrimary(m.name(), m.timeline(), evidence.standsBy()))
+            running.map(m -> new LastPrimary(m.name(), m.timeline(), observation.standsBy()))
                     .or(() -> primary(permit)
-                            .filter(last -> evidence.down(last.member()))
-                            .map(last -> last.down(evidence.standsBy())))
+                            .filter(last -> observation.down(last.member()))
+                            .map(last -> last.down(observation.standsBy())))
                     .ifPresent(last -> served = new Reign(permit.epoch(), last));
         }
     }
@@ -55,7 +55,7 @@ public final class LastReign {
      * A permit has ended, and whoever was primary under it isn't among those that were seen, or nobody knows who that was: its Pod may have been
      * deleted by force while it runs, and its Patroni have renewed to the last. That the others are read-only proves nothing then; time does.
      */
-    Evidence lackingPrimary(Evidence looked, Permit permit, Instant now) {
+    Observation lackingPrimary(Observation looked, Permit permit, Instant now) {
         boolean seen = !(permit instanceof Permit.Primary p)
                 || !p.endedAt(now)
                 || primary(permit)
@@ -64,7 +64,7 @@ public final class LastReign {
                                 .map(Member::name)
                                 .anyMatch(Set.of(name, Member.deleted(name))::contains))
                         .isPresent();
-        return !seen && looked instanceof Evidence.Observed o
+        return !seen && looked instanceof Observation.Observed o
                 ? o.with(new Member.Unseen("whoever was primary"))
                 : looked;
     }

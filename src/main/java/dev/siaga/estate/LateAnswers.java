@@ -1,8 +1,8 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Instant;
 
 /**
@@ -44,8 +44,8 @@ public final class LateAnswers {
      * a failover may lose writes, so the city has that try: it counts only if it was short, and slow before and after.
      */
     private boolean lasting(EpochRecord won, Instant ended, Timing timing) {
-        return won.receipts().waits() && lately(lastButOne, ended, timing)
-                || won.shortReignsAt(ended, timing) > 0 && lately(inEarlierEpoch, won.since(), timing);
+        return won.syncStandbys().waits() && lately(lastButOne, ended, timing)
+                || won.shortTermsAt(ended, timing) > 0 && lately(inEarlierEpoch, won.since(), timing);
     }
 
     private static boolean lately(Instant late, Instant before, Timing timing) {

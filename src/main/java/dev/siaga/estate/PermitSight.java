@@ -1,9 +1,9 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Fence;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

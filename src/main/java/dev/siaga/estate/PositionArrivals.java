@@ -1,7 +1,7 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.watch.Lag;
 import java.time.Duration;
 import java.util.ArrayDeque;

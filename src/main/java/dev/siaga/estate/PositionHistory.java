@@ -1,6 +1,6 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,12 +1,8 @@
 package dev.siaga.estate;
 
-import dev.siaga.adapter.patroni.MemberRecord;
-import dev.siaga.rules.failover.Member;
-import io.fabric8.kubernetes.api.model.Pod;
+import dev.siaga.rules.failover.model.Member;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -36,17 +32,6 @@ public final class PromotionSight {
         boolean renamed = last != null && last.told() && recovering.role() == Member.Role.STANDBY_LEADER;
         boolean unwritten = last != null && !last.told() && now - last.nanos() < loop.toNanos();
         return renamed || unwritten ? recovering.as(Member.Role.PROMOTING) : recovering;
-    }
-
-    /** Whether the member's Pod says now that it is being promoted. */
-    public static boolean told(String member, Optional<List<Pod>> pods) {
-        for (Pod pod : pods.orElse(List.of())) {
-            if (pod.getMetadata().getName().equals(member)
-                    && MemberRecord.promoted(pod.getMetadata().getAnnotations())) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** It was seen as something else: as primary, or without a running database. */

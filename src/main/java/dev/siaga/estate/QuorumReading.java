@@ -1,9 +1,9 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.City;
@@ -21,12 +21,12 @@ public record QuorumReading(
         Optional<Quorum.Holder> holder,
         Optional<EpochRecord> epoch,
         long epochRevision,
-        Map<City, Beacon> beacons,
+        Map<City, Heartbeat> beacons,
         long oldestBeacon,
         boolean setBack,
         Map<City, CityTraffic> traffic,
         Map<City, CityFindings> findings,
-        List<Move> moves,
+        List<PrimaryChange> moves,
         Optional<String> unreadable) {
     public static final QuorumReading EMPTY = new QuorumReading(
             Optional.empty(),
@@ -43,7 +43,7 @@ public record QuorumReading(
     /** Where the last epoch's database is, or was: nowhere yet while its holder says that it still stands by. */
     Optional<City> primary() {
         return epoch.map(EpochRecord::city)
-                .filter(city -> !beacons.containsKey(city) || beacons.get(city).role() != Beacon.Role.STANDBY);
+                .filter(city -> !beacons.containsKey(city) || beacons.get(city).role() != Heartbeat.Role.STANDBY);
     }
 
     /** The last epoch, if this city holds it. */

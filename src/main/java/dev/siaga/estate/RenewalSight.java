@@ -81,7 +81,7 @@ final class RenewalSight {
      * counts from here all the same.
      */
     private static boolean suspected(QuorumReading said) {
-        return said.epoch().filter(epoch -> epoch.receipts().suspected()).isPresent();
+        return said.epoch().filter(epoch -> epoch.syncStandbys().suspected()).isPresent();
     }
 
     /** The quorum was rebuilt: its revisions can't be compared with earlier ones. */

@@ -2,9 +2,9 @@ package dev.siaga.estate;
 
 import dev.siaga.adapter.patroni.MemberStatus;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ public final class ReplayCheck {
     }
 
     /** Compares positions, because a member may have answered again since this evidence. */
-    synchronized Set<String> replaying(Evidence last) {
+    synchronized Set<String> replaying(Observation last) {
         Set<String> replaying = new HashSet<>();
         for (Member member : last.members()) {
             Replay known = members.get(member.name());

@@ -1,8 +1,8 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Lag;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record ReplicationView(Finding finding, Optional<Duration> lag, int streams) {
 
-    public static ReplicationView of(EstateRuntime estate, Beacon city, Optional<Boolean> streaming) {
+    public static ReplicationView of(EstateRuntime estate, Heartbeat city, Optional<Boolean> streaming) {
         Optional<Quorum.Holder> holder = estate.reading().holder();
         if (holder.filter(h -> h.city().equals(city.city())).isPresent()) {
             return new ReplicationView(

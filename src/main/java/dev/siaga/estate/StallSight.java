@@ -2,11 +2,11 @@ package dev.siaga.estate;
 
 import dev.siaga.adapter.patroni.Retention;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Divergence;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Stall;
+import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Stall;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class StallSight {
     }
 
     /** The rewind is over when a member has got through it, or is cloned: the start of a clone may take long too. */
-    synchronized void looked(Evidence seen) {
+    synchronized void looked(Observation seen) {
         rewind = rewind.filter(own -> seen.members().stream().noneMatch(member -> switch (member) {
             case Member.Running running -> running.position().aheadOf(own.end()) > Retention.SEGMENT;
             case Member.Stopped stopped -> stopped.cloning();

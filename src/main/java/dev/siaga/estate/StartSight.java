@@ -1,9 +1,9 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Starts;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.StartHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -53,8 +53,8 @@ public final class StartSight {
     }
 
     /** Failures count only beside a leader that works: without one Patroni can't rewind, which may be all it takes. */
-    synchronized void seen(Evidence looked) {
-        startingSince = Starts.noneStarts(looked)
+    synchronized void seen(Observation looked) {
+        startingSince = StartHistory.noneStarts(looked)
                 ? OptionalLong.of(startingSince.orElse(clock.nanoTime()))
                 : OptionalLong.empty();
         for (Member member : looked.members()) {
@@ -80,14 +80,14 @@ public final class StartSight {
     }
 
     /** A member that is starting just now isn't among them: it may be in a long recovery. */
-    synchronized Starts starts(Evidence last) {
-        return new Starts(
+    synchronized StartHistory starts(Observation last) {
+        return new StartHistory(
                 turnedAt,
                 last.members().stream()
                         .filter(Member::failedToStart)
                         .map(Member::name)
                         .filter(name -> failingSince.containsKey(name) && !cloned.contains(name))
-                        .map(name -> new Starts.Failing(
+                        .map(name -> new StartHistory.Failing(
                                 name,
                                 Duration.ofNanos(clock.nanoTime() - failingSince.get(name)),
                                 Optional.ofNullable(ranAt.get(name))))

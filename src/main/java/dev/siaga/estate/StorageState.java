@@ -1,8 +1,8 @@
 package dev.siaga.estate;
 
 import dev.siaga.api.v1alpha1.KeptCopy;
-import dev.siaga.rules.failover.Discard;
-import dev.siaga.rules.failover.Storage;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.Storage;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

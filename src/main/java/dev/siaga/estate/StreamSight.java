@@ -1,13 +1,13 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Receipts;
-import dev.siaga.rules.failover.Seal;
-import dev.siaga.rules.failover.Streams;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Streams;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.WalReceiverStopped;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +71,7 @@ public final class StreamSight {
      * @param stops within which a Patroni that stands still is ended, with its database
      * @param logsIn whether the CityCluster names a login for PostgreSQL
      */
-    synchronized void seen(Evidence looked, int cities, Duration stops, boolean logsIn) {
+    synchronized void seen(Observation looked, int cities, Duration stops, boolean logsIn) {
         Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
         long now = clock.nanoTime();
         detours.seen(looked);
@@ -88,14 +88,14 @@ public final class StreamSight {
                 .toList();
         others.forEach(name -> streamedAt.put(name, now));
         streamedAt.values().removeIf(at -> now - at > Streams.LATELY.toNanos());
-        if (primary.isEmpty() || others.size() >= Receipts.needed(cities)) {
+        if (primary.isEmpty() || others.size() >= SyncStandbySet.needed(cities)) {
             ofReceivers.ends(now);
         } else {
             ofReceivers.seen(now);
         }
         fewerThanNeeded = ofReceivers.until(now);
         if (!looked.receivesNothing()
-                && looked instanceof Evidence.Observed look
+                && looked instanceof Observation.Observed look
                 && look.at().isAfter(silencedAt)) {
             turning.begin();
             deaf = Optional.empty();
@@ -106,7 +106,7 @@ public final class StreamSight {
      * Patroni has PostgreSQL read its configuration in each of its loops. If they weren't counted, one that makes none
      * doesn't last.
      */
-    private void settle(Evidence looked, Optional<Member.Running> primary, Duration stops, long now) {
+    private void settle(Observation looked, Optional<Member.Running> primary, Duration stops, long now) {
         Optional<String> told =
                 looked.settings().flatMap(settings -> settings.awaited().names());
         if (primary.isEmpty() || looked.settings().isPresent() && !told.equals(names)) {
@@ -117,7 +117,8 @@ public final class StreamSight {
             namesReadAt = Instant.MAX;
         } else if (settled.isEmpty()
                 && (now - namedAt > stops.toNanos()
-                        || looked instanceof Evidence.Observed look && look.at().isAfter(namesReadAt))) {
+                        || looked instanceof Observation.Observed look
+                                && look.at().isAfter(namesReadAt))) {
             settled = primary.map(Member.Running::position);
         }
     }
@@ -153,9 +154,9 @@ public final class StreamSight {
     }
 
     /** Whether the configuration lets this city receive nothing, as far as it hasn't been changed since that look. */
-    public synchronized boolean silent(Evidence looked) {
+    public synchronized boolean silent(Observation looked) {
         return looked.receivesNothing()
-                && looked instanceof Evidence.Observed look
+                && looked instanceof Observation.Observed look
                 && look.at().isAfter(listensSince);
     }
 
@@ -178,30 +179,31 @@ public final class StreamSight {
     }
 
     /** The member that leads a city which receives nothing, and doesn't stream. */
-    static Optional<String> deaf(Evidence evidence) {
-        return evidence.running(Member.Role.STANDBY_LEADER)
-                .filter(m -> !m.streaming() && evidence.receivesNothing())
+    static Optional<String> deaf(Observation observation) {
+        return observation
+                .running(Member.Role.STANDBY_LEADER)
+                .filter(m -> !m.streaming() && observation.receivesNothing())
                 .map(Member.Running::name);
     }
 
     /** Another replica may have seen to it that this city receives nothing: what it has said stands while that is so. */
-    Optional<Seal> said(QuorumReading reading, City self, Evidence evidence) {
+    Optional<WalReceiverStopped> said(QuorumReading reading, City self, Observation observation) {
         return Optional.ofNullable(reading.beacons().get(self))
-                .filter(_ -> silent(evidence))
-                .flatMap(Beacon::seal)
+                .filter(_ -> silent(observation))
+                .flatMap(Heartbeat::receiverStopped)
                 .filter(said -> reading.epoch()
-                        .filter(last -> last.receipts().suspected() && said.answers(last))
+                        .filter(last -> last.syncStandbys().suspected() && said.answers(last))
                         .isPresent())
-                .filter(said -> deaf(evidence).filter(said.has()::contains).isPresent());
+                .filter(said -> deaf(observation).filter(said.has()::contains).isPresent());
     }
 
-    private Optional<String> certainlyDeaf(Evidence evidence) {
-        return deaf.filter(d ->
-                        evidence instanceof Evidence.Observed seen && seen.at().isAfter(d.since()))
-                .flatMap(d -> deaf(evidence).filter(d.member()::equals));
+    private Optional<String> certainlyDeaf(Observation observation) {
+        return deaf.filter(d -> observation instanceof Observation.Observed seen
+                        && seen.at().isAfter(d.since()))
+                .flatMap(d -> deaf(observation).filter(d.member()::equals));
     }
 
-    synchronized Streams streams(Evidence evidence, Optional<Duration> holderLost) {
+    synchronized Streams streams(Observation observation, Optional<Duration> holderLost) {
         return new Streams(
                 counted,
                 fewerThanNeeded,
@@ -209,7 +211,7 @@ public final class StreamSight {
                 settled,
                 since(namedAt),
                 holderLost,
-                certainlyDeaf(evidence),
+                certainlyDeaf(observation),
                 detours.detours(),
                 stalls.stalls(),
                 commits.notWaiting());

@@ -1,7 +1,7 @@
 package dev.siaga.estate;
 
 import dev.siaga.adapter.patroni.HistoryEntry;
-import dev.siaga.rules.failover.Lineage;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 public final class TimelineSight {
     private final LongSupplier nanoTime;
-    private volatile Optional<Lineage.Beginning> began = Optional.empty();
+    private volatile Optional<TimelineHistory.Beginning> began = Optional.empty();
     private long asked;
     private long askedSince;
 
@@ -23,7 +23,7 @@ public final class TimelineSight {
         this.nanoTime = nanoTime;
     }
 
-    public Optional<Lineage.Beginning> began() {
+    public Optional<TimelineHistory.Beginning> began() {
         return began;
     }
 
@@ -47,6 +47,6 @@ public final class TimelineSight {
         began = history.stream()
                 .filter(entry -> written ? entry.timeline() < timeline : entry.timeline() == timeline - 1)
                 .max(Comparator.comparingLong(HistoryEntry::timeline))
-                .map(entry -> new Lineage.Beginning(timeline, entry.timeline(), entry.end()));
+                .map(entry -> new TimelineHistory.Beginning(timeline, entry.timeline(), entry.end()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.siaga.estate;
 
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.watch.Ways;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 public final class WaySight {
     /** So many that one slow answer, or two, don't count. */
     private static final int LAST = 5;
-
-    private static final int MISSED_WHEN_AWAY = 5;
 
     /**
      * @param askedAt when the last question was begun
@@ -64,12 +62,6 @@ public final class WaySight {
     /** Whether the last question was answered. */
     public boolean there(City city) {
         return Optional.ofNullable(ways.get(city)).filter(Way::there).isPresent();
-    }
-
-    /** Whether it has missed too many questions in a row for a lost packet or a slow moment. */
-    public boolean staysAway(City city) {
-        Way way = ways.get(city);
-        return way != null && way.missed() >= MISSED_WHEN_AWAY;
     }
 
     /** The median of the last answers. */

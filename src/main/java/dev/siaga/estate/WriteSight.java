@@ -3,9 +3,9 @@ package dev.siaga.estate;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Refusal;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Reason;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.Optional;
 

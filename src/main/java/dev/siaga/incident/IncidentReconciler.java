@@ -18,6 +18,7 @@ import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
 import dev.siaga.operator.SameObject;
 import dev.siaga.operator.SteadyReconciler;
+import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.incident.Course;
 import dev.siaga.rules.incident.FactCheck;
 import dev.siaga.rules.incident.Facts;
@@ -92,6 +93,10 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
 
     @Override
     protected UpdateControl<Incident> follow(Incident incident, Context<Incident> context) {
+        return queued(WorkQueue.Priority.BACKGROUND, () -> turn(incident));
+    }
+
+    private UpdateControl<Incident> turn(Incident incident) {
         String namespace = incident.getMetadata().getNamespace();
         metrics.count(namespace, severity -> neighbours.open(namespace, severity));
         return switch (FactsMapping.map(incident, neighbours.level(namespace), other -> phase(namespace, other))) {

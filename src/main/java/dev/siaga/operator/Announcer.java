@@ -95,10 +95,8 @@ public class Announcer {
     }
 
     private void write(Whose about, Event event, Instant until) {
-        Brake.FOR_PERMITS.await();
-        RightOfWay.OF_RENEWALS.give();
         try {
-            create(event);
+            WorkQueue.SHARED.run(WorkQueue.Priority.BACKGROUND, () -> create(event));
             refusals.ifPresent(known -> known.taken(about, ITS_EVENTS));
         } catch (RuntimeException e) {
             LOG.debugf("event reason=%s not written: %s", event.getReason(), e.getMessage());

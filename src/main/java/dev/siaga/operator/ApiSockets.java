@@ -1,6 +1,5 @@
 package dev.siaga.operator;
 
-import dev.siaga.adapter.wire.ChaChaFirst;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
@@ -72,7 +71,7 @@ public class ApiSockets extends VertxHttpClientFactory {
         return () -> new DelegatingSslContext(usual.create()) {
             @Override
             protected void initEngine(SSLEngine engine) {
-                ChaChaFirst.offer(engine);
+
                 prepare(engine);
             }
 

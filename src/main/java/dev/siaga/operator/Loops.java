@@ -24,11 +24,7 @@ public class Loops {
 
     public void start(String name, Duration period, Runnable turn) {
         if (enabled) {
-            running.add(new Loop(name, period, () -> {
-                        Brake.FOR_PERMITS.await();
-                        turn.run();
-                    })
-                    .start());
+            running.add(new Loop(name, period, turn).start());
         }
     }
 

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,6 +23,11 @@ public interface OperatorClock {
     Instant now();
 
     long nanoTime();
+
+    /** Lets this time pass, and returns whether it has. A clock that a test sets can't do that. */
+    default boolean sleep(Duration time) {
+        return false;
+    }
 
     /** For how long in all this replica was unable to read answers. */
     default Duration stalled() {
@@ -51,6 +57,12 @@ public interface OperatorClock {
         @Override
         public Duration stalled() {
             return stalls.total();
+        }
+
+        @Override
+        public boolean sleep(Duration time) {
+            LockSupport.parkNanos(time.toNanos());
+            return true;
         }
 
         @Override

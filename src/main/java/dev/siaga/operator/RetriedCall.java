@@ -16,9 +16,6 @@ import org.jboss.logging.Logger;
 public final class RetriedCall<S> {
     private static final Logger LOG = Logger.getLogger(RetriedCall.class);
 
-    /** When the quorum is silent, all estates have something to say at the same moment. */
-    private static final Turnstile SPEAKING = Turnstile.brisk();
-
     private record News<S>(S state, Runnable call) {}
 
     private final String about;
@@ -80,7 +77,7 @@ public final class RetriedCall<S> {
     private boolean takes(News<S> news) {
         doubt();
         try {
-            SPEAKING.run(news.call());
+            WorkQueue.SHARED.run(WorkQueue.Priority.FAILOVER, news.call());
             took(news);
             return true;
         } catch (NotYet e) {

@@ -2,6 +2,7 @@ package dev.siaga.operator;
 
 import dev.siaga.operator.Refusals.Whose;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -13,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,6 +36,9 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
 
     private static final Duration AT_MOST = Duration.ofMinutes(1);
 
+    /** All kinds share the SDK's 50 threads. Background work may hold only these, so that a failover always finds one. */
+    private static final Semaphore BACKGROUND_THREADS = new Semaphore(16);
+
     /** How a kind's status is read and written. */
     public record Shape<S, R>(Class<S> status, Function<S, List<Condition>> conditions, Supplier<R> fresh) {}
 
@@ -40,7 +46,6 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     private final AppliedCondition applied;
     private final Shape<S, R> shape;
     private final Duration again;
-    private final Errands<Whose> writing = new Errands<>(Turnstile.unhurried());
 
     /** @param again when to look again after a turn that failed */
     protected SteadyReconciler(Refusals refusals, AppliedCondition applied, Shape<S, R> shape, Duration again) {
@@ -65,7 +70,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
 
     @Override
     public UpdateControl<R> reconcile(R resource, Context<R> context) {
-        Brake.FOR_PERMITS.await();
+
         try {
             UpdateControl<R> next = follow(resource, context);
             boolean taken = next.getResource()
@@ -80,6 +85,24 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
         } catch (Error e) {
             // The framework catches exceptions: after an Error the resource would count as being worked on for good.
             throw new IllegalStateException(e.toString(), e);
+        }
+    }
+
+    /** Takes a turn when the work queue has room for it. */
+    protected static <R extends HasMetadata> UpdateControl<R> queued(
+            WorkQueue.Priority priority, Supplier<UpdateControl<R>> turn) {
+        if (priority != WorkQueue.Priority.BACKGROUND) {
+            return WorkQueue.SHARED.call(priority, turn);
+        }
+        if (!BACKGROUND_THREADS.tryAcquire()) {
+            // At different times, or the same resources would be turned away again.
+            return UpdateControl.<R>noUpdate()
+                    .rescheduleAfter(ThreadLocalRandom.current().nextLong(500, 1500));
+        }
+        try {
+            return WorkQueue.SHARED.call(priority, turn);
+        } finally {
+            BACKGROUND_THREADS.release();
         }
     }
 
@@ -116,7 +139,9 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
 
     /** While the work waits in line, another resource may get the name. That one has turns of its own. */
     private UpdateControl<R> apart(R resource, StatusDesk<R> desk, Consumer<R> work) {
-        writing.run(
+        WorkQueue.SHARED.submit(
+                WorkQueue.Priority.BACKGROUND,
+                this,
                 Whose.of(resource),
                 () -> desk.latest(resource)
                         .filter(latest -> !Uids.differ(resource, latest))

@@ -23,15 +23,14 @@ import java.util.function.UnaryOperator;
 public final class Watched<T extends HasMetadata> {
     /** What is listed no sooner holds up nobody for longer. */
     private static final Duration SOON = Duration.ofSeconds(2);
-    /** An operator that has just started opens hundreds: all at once, none would be answered in time. */
-    private static final Turnstile OPENING = Turnstile.patient();
 
     private final SharedIndexInformer<T> informer;
     private boolean stopped;
 
     private Watched(SharedIndexInformer<T> informer) {
         this.informer = informer.exceptionHandler((_, _) -> true);
-        Thread.ofVirtual().name("watch").start(() -> OPENING.run(this::open));
+        // An operator that has just started opens hundreds of watches.
+        WorkQueue.SHARED.submit(WorkQueue.Priority.FAILOVER, this, "open", this::open);
     }
 
     private void open() {

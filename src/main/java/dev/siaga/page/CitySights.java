@@ -8,11 +8,11 @@ import dev.siaga.estate.CapacityMapping;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.ReplicationView;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.page.CitySight;
 import dev.siaga.rules.page.ServiceLine;
 import dev.siaga.rules.traffic.CityTraffic;
@@ -45,17 +45,17 @@ class CitySights {
     Optional<CitySight> look(EstateRuntime estate, City city, Snapshot seen) {
         boolean own = city.equals(seen.self());
         if (own) {
-            return seen.evidence() instanceof Evidence.Observed o
+            return seen.observation() instanceof Observation.Observed o
                             && o.at().plus(FRESH).isAfter(seen.now())
                     ? Optional.of(sight(estate, estate.report(seen.now()), seen, true))
                     : Optional.empty();
         }
         return seen.quorum() instanceof Quorum.Reachable q
-                ? Optional.ofNullable(q.beacons().get(city)).map(beacon -> sight(estate, beacon, seen, false))
+                ? Optional.ofNullable(q.heartbeats().get(city)).map(heartbeat -> sight(estate, heartbeat, seen, false))
                 : Optional.empty();
     }
 
-    private CitySight sight(EstateRuntime estate, Beacon b, Snapshot seen, boolean own) {
+    private CitySight sight(EstateRuntime estate, Heartbeat b, Snapshot seen, boolean own) {
         CityFindings found =
                 own ? estate.findings() : estate.reading().findings().getOrDefault(b.city(), CityFindings.NONE);
         CityTraffic traffic = own
@@ -69,7 +69,7 @@ class CitySights {
                 b.members(),
                 b.healthy(),
                 holds,
-                b.unsound().isEmpty(),
+                b.ineligibleReason().isEmpty(),
                 replication.finding().bad(),
                 found.streaming(),
                 load(cluster, traffic, found),
@@ -139,9 +139,9 @@ class CitySights {
                 .map(CityClusterStatus.Service::route);
     }
 
-    private static List<String> weaknesses(Beacon b, CityFindings found, ReplicationView replication) {
+    private static List<String> weaknesses(Heartbeat b, CityFindings found, ReplicationView replication) {
         List<String> all = new ArrayList<>();
-        b.unsound().ifPresent(all::add);
+        b.ineligibleReason().ifPresent(all::add);
         b.standing().crowded().ifPresent(all::add);
         if (replication.finding().bad()) {
             all.add(replication.finding().message());
@@ -155,7 +155,7 @@ class CitySights {
         return finding.filter(Finding::bad).isPresent();
     }
 
-    private static CitySight.Role role(Beacon.Role role) {
+    private static CitySight.Role role(Heartbeat.Role role) {
         return switch (role) {
             case PRIMARY -> CitySight.Role.PRIMARY;
             case STANDBY -> CitySight.Role.STANDBY;

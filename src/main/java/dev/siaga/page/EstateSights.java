@@ -5,10 +5,10 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Readiness;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.page.Board;
 import dev.siaga.rules.page.CityLine;
 import dev.siaga.rules.page.CityMemory;
@@ -70,7 +70,7 @@ class EstateSights {
         if (seen.quorum().untried()) {
             return unkept(policy, estate.key());
         }
-        Readiness readiness = estate.readiness().told(seen);
+        AlertLevel readiness = estate.readiness().told(seen);
         EstateKey key = estate.key();
         boolean silent = seen.quorum() instanceof Quorum.Unreachable;
         CourseMemory course = follow(key, seen.quorum(), now);

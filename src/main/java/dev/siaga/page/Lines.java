@@ -7,7 +7,7 @@ import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
 import dev.siaga.operator.DurationText;
 import dev.siaga.operator.Freshness;
-import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.incident.Phase;
 import dev.siaga.rules.incident.ResponseTimes;
 import dev.siaga.rules.incident.Situation;
@@ -107,7 +107,7 @@ final class Lines {
                 Freshness.of(slo)));
     }
 
-    static MoveLine move(Move m, CourseLeg.Marks marks) {
+    static MoveLine move(PrimaryChange m, CourseLeg.Marks marks) {
         return new MoveLine(
                 m.epoch(),
                 m.from().map(City::name),

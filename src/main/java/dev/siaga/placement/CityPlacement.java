@@ -3,12 +3,12 @@ package dev.siaga.placement;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.city.CityNodes;
 import dev.siaga.city.Membership;
-import dev.siaga.city.PatroniMembers;
+import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Refusals;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.placement.Placement;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public class CityPlacement {
     static final String MEMBERS = "members";
 
-    private final PatroniMembers members;
+    private final Engine engine;
     private final GroupKeeper keeper;
     private final ServiceGroups services;
     private final DisruptionBudgets budgets;
@@ -33,13 +33,13 @@ public class CityPlacement {
     private final Refusals refusals;
 
     CityPlacement(
-            PatroniMembers members,
+            Engine engine,
             GroupKeeper keeper,
             ServiceGroups services,
             DisruptionBudgets budgets,
             PlacementIncidents incidents,
             Refusals refusals) {
-        this.members = members;
+        this.engine = engine;
         this.keeper = keeper;
         this.services = services;
         this.budgets = budgets;
@@ -84,12 +84,12 @@ public class CityPlacement {
 
     /** Nobody is evicted on the word of a label: Patroni answers there, or has noted on the Pod what it runs. */
     private Optional<String> stranger(EstateRuntime estate) {
-        List<Member> seen = estate.evidence() instanceof Evidence.Observed looked ? looked.members() : List.of();
+        List<Member> seen = estate.evidence() instanceof Observation.Observed looked ? looked.members() : List.of();
         Set<String> answering = seen.stream()
                 .filter(Member.Running.class::isInstance)
                 .map(Member::name)
                 .collect(Collectors.toSet());
-        return members.pods(estate.local()).orElse(List.of()).stream()
+        return engine.pods(estate.local()).orElse(List.of()).stream()
                 .filter(pod -> !Membership.noted(pod))
                 .map(pod -> pod.getMetadata().getName())
                 .filter(name -> !answering.contains(name))
@@ -112,11 +112,11 @@ public class CityPlacement {
     /** Empty until the members' Pods were listed. */
     private Optional<Group> group(EstateRuntime estate) {
         LocalCity city = estate.local();
-        return members.pods(city)
+        return engine.pods(city)
                 .map(pods -> new Group(
                         estate.key(),
                         MEMBERS,
-                        members.selector(city),
+                        engine.selector(city),
                         Optional.of(city.placing().minAvailable()),
                         city.placing().repair(),
                         estate.estate().dryRun(),

@@ -1,9 +1,9 @@
 package dev.siaga.placement;
 
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Readiness;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.words.SiagaLevel;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,11 +26,11 @@ final class Hindrance {
         if (seen.handedOver()) {
             return Optional.of("the primary is on the move");
         }
-        if (!(seen.evidence() instanceof Evidence.Observed looked)
+        if (!(seen.observation() instanceof Observation.Observed looked)
                 || looked.at().isBefore(now.minus(FRESH))) {
             return Optional.of("nobody knows how the members are now");
         }
-        Readiness readiness = Readiness.of(seen);
+        AlertLevel readiness = AlertLevel.of(seen);
         return readiness.level().compareTo(SiagaLevel.SIAGA_3) > 0
                 ? Optional.of("the estate is at %s: %s"
                         .formatted(readiness.level().word(), readiness.reasons().getFirst()))

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.operator.Conditions;
-import dev.siaga.rules.failover.Beacon;
+import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.placement.Repairs;
 import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -54,9 +54,9 @@ public final class PlacementStatus {
     }
 
     /** Of another city only its members are known, from its beacon. */
-    public static List<Condition> conditions(Conditions conditions, Beacon beacon, CityPlacement.Report report) {
+    public static List<Condition> conditions(Conditions conditions, Heartbeat heartbeat, CityPlacement.Report report) {
         List<Condition> all = new ArrayList<>();
-        Optional<String> crowded = beacon.standing().crowded();
+        Optional<String> crowded = heartbeat.standing().crowded();
         all.add(report.members()
                 .map(m -> conditions.of("Placed", m.sound(), m.reason(), m.message()))
                 .orElseGet(() -> conditions.of(

@@ -2,9 +2,9 @@ package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Synchrony;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.sync.SyncReplicationStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
@@ -62,8 +62,8 @@ final class CommitMetrics {
 
     private static Optional<Row> row(Seen seen) {
         EstateRuntime estate = seen.estate();
-        boolean waits = Synchrony.lacking(seen.snapshot())
-                .filter(Synchrony.TooFew.class::isInstance)
+        boolean waits = SyncReplicationStatus.lacking(seen.snapshot())
+                .filter(SyncReplicationStatus.TooFew.class::isInstance)
                 .isPresent();
         return ReplicationStatus.of(estate, seen.snapshot())
                 .map(status -> new Row(PrimacyMetrics.tags(estate.key(), estate.self()), status, waits));

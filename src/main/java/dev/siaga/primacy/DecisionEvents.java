@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.Remembered;
 import dev.siaga.operator.Announcer;
-import dev.siaga.rules.failover.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;

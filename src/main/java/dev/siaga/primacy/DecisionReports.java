@@ -9,10 +9,10 @@ import dev.siaga.incident.cause.SituationIncidents;
 import dev.siaga.incident.notice.LevelReports;
 import dev.siaga.operator.Announcer;
 import dev.siaga.primacy.trace.MoveTraces;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Move;
 import dev.siaga.rules.failover.RuleResult;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -51,13 +51,9 @@ class DecisionReports {
     }
 
     void report(
-            FailoverPolicy policy,
-            EstateRuntime estate,
-            Snapshot seen,
-            RuleResult result,
-            Optional<String> obstacle) {
+            FailoverPolicy policy, EstateRuntime estate, Snapshot seen, RuleResult result, Optional<String> obstacle) {
         FailoverDecision decision = result.decision();
-metrics.update(estate, seen);
+        metrics.update(estate, seen);
         failovers.declare(
                 estate,
                 MoveHistory.KEPT,
@@ -75,7 +71,7 @@ metrics.update(estate, seen);
 
     private void log(EstateRuntime estate, Snapshot seen, RuleResult result, Optional<String> obstacle) {
         FailoverDecision decision = result.decision();
-ToldDecision now = ToldDecision.of(decision, obstacle);
+        ToldDecision now = ToldDecision.of(decision, obstacle);
         ToldDecision before = told.of(estate).getAndSet(now);
         if (now.equals(before)) {
             return;
@@ -89,7 +85,9 @@ ToldDecision now = ToldDecision.of(decision, obstacle);
                 estate.self(),
                 now.action(),
                 decision.reason().word(),
-                seen.highestEpoch(), result.state().name(), result.rule(),
+                seen.highestEpoch(),
+                result.state().name(),
+                result.rule(),
                 traces.underway(estate).map(id -> "trace=" + id + " ").orElse(""),
                 decision.message(),
                 obstacle.map(o -> " (" + o + ")").orElse(""));
@@ -100,7 +98,7 @@ ToldDecision now = ToldDecision.of(decision, obstacle);
         traces.led(estate, to);
     }
 
-    MoveHistory.Links linksOf(EstateRuntime estate, Move move) {
+    MoveHistory.Links linksOf(EstateRuntime estate, PrimaryChange move) {
         return new MoveHistory.Links(traces.idOf(estate.key(), move), failovers.nameOf(estate.key(), move));
     }
 }

@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Decision;
-import dev.siaga.rules.failover.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.words.Counts;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -3,7 +3,7 @@ package dev.siaga.primacy;
 import dev.siaga.adapter.etcd.QuorumSettings;
 import dev.siaga.adapter.wire.DnsCache;
 import dev.siaga.operator.Conditions;
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Singleton;

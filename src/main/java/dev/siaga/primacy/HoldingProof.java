@@ -14,12 +14,12 @@ import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumParser;
 import dev.siaga.quorum.QuorumWrites;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lineage;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.OtherDatabase;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.TimelineHistory;
+import dev.siaga.rules.failover.model.Timing;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +93,7 @@ final class HoldingProof {
     }
 
     private static boolean onlyRenewed(EpochRecord read, EpochRecord now) {
-        return read.renewed(now.timeline(), now.position(), now.floor(), now.fenceGrace(), now.lease(), now.lineage())
+        return read.renewed(now.timeline(), now.position(), now.floor(), now.fenceGrace(), now.lease(), now.timelines())
                 .equals(now);
     }
 
@@ -132,10 +132,10 @@ final class HoldingProof {
     private static EpochRecord advanced(EstateRuntime estate, EpochRecord last, Timing timing) {
         Optional<Member.Running> primary = estate.evidence()
                 .running(Member.Role.PRIMARY)
-                .filter(p -> OtherDatabase.counts(last, p.systemIdentifier(), p.position()))
+                .filter(p -> SystemIdMismatch.counts(last, p.systemIdentifier(), p.position()))
                 .filter(_ -> !estate.looks().starts().hasOlderData());
         EpochRecord record =
-                primary.map(p -> OtherDatabase.afterUpgrade(last, p)).orElse(last);
+                primary.map(p -> SystemIdMismatch.afterUpgrade(last, p)).orElse(last);
         Lsn position = primary.map(Member.Running::position).orElse(record.position());
         EpochRecord renewed = record.renewed(
                 primary.map(Member.Running::timeline).filter(t -> t > 0).orElse(record.timeline()),
@@ -144,15 +144,15 @@ final class HoldingProof {
                 timing.fenceGrace(estate.evidence()),
                 timing.lease(),
                 lineage(estate, record, primary));
-        return primary.isPresent() ? renewed.received(record.receipts().heard()) : renewed;
+        return primary.isPresent() ? renewed.received(record.syncStandbys().heard()) : renewed;
     }
 
     /** The timeline of the primary began in the epoch of this record, unless an earlier one has it: this transaction proves who holds it. */
-    private static Lineage lineage(EstateRuntime estate, EpochRecord record, Optional<Member.Running> primary) {
+    private static TimelineHistory lineage(EstateRuntime estate, EpochRecord record, Optional<Member.Running> primary) {
         return estate.timeline()
                 .began()
                 .filter(b -> primary.filter(p -> p.timeline() == b.timeline()).isPresent())
-                .map(record::lineageWith)
-                .orElse(record.lineage());
+                .map(record::timelinesWith)
+                .orElse(record.timelines());
     }
 }

@@ -2,8 +2,8 @@ package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Loss;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Scaling;
-import dev.siaga.rules.failover.Forecast;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.Forecast;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.model.PrimaryChange;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What the last failover of each estate cost, as its history tells it. It changes twice in a failover: only then is anything told anew. */
 final class LossMetrics {
-    private record Last(Tags tags, Move failover) {}
+    private record Last(Tags tags, PrimaryChange failover) {}
 
     private final Map<EstateKey, Last> latest = new ConcurrentHashMap<>();
     private final AtomicBoolean changed = new AtomicBoolean();
@@ -66,7 +66,7 @@ final class LossMetrics {
     }
 
     /** A planned move loses nothing, and the way home is one: it must not hide what the failover before it cost. */
-    private static Optional<Move> last(List<Move> moves) {
-        return moves.stream().filter(Move::failover).findFirst();
+    private static Optional<PrimaryChange> last(List<PrimaryChange> moves) {
+        return moves.stream().filter(PrimaryChange::failover).findFirst();
     }
 }

@@ -1,8 +1,8 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.words.City;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,7 @@ final class MoveHistory {
 
     /** What the quorum says; while it says nothing, what was known before. */
     static List<FailoverPolicyStatus.Move> of(
-            Optional<FailoverPolicyStatus> before, List<Move> moves, Function<Move, Links> linksOf) {
+            Optional<FailoverPolicyStatus> before, List<PrimaryChange> moves, Function<PrimaryChange, Links> linksOf) {
         return moves.isEmpty()
                 ? before.map(FailoverPolicyStatus::history).orElse(null)
                 : moves.stream()
@@ -31,7 +31,7 @@ final class MoveHistory {
     }
 
     /** The incident that was declared for a move, by this replica or an earlier one. */
-    static Optional<String> incidentOf(Optional<FailoverPolicyStatus> status, Move move) {
+    static Optional<String> incidentOf(Optional<FailoverPolicyStatus> status, PrimaryChange move) {
         return status.map(FailoverPolicyStatus::history).stream()
                 .flatMap(List::stream)
                 .filter(told -> move.is(told.epoch(), told.startedAt()))
@@ -39,7 +39,7 @@ final class MoveHistory {
                 .map(FailoverPolicyStatus.Move::incident);
     }
 
-    private static FailoverPolicyStatus.Move move(Move m, Links links, Optional<String> incidentBefore) {
+    private static FailoverPolicyStatus.Move move(PrimaryChange m, Links links, Optional<String> incidentBefore) {
         Loss loss = m.loss();
         Optional<Loss.Unknown> unknown = loss instanceof Loss.Unknown bounds ? Optional.of(bounds) : Optional.empty();
         boolean diverged = m.divergedBytes().orElse(0) > 0 && m.divergedUntil().isPresent();
@@ -60,7 +60,7 @@ final class MoveHistory {
                 nullable(m.divergedBytes()),
                 m.lastCommit().filter(_ -> diverged).map(Instant::toString).orElse(null),
                 m.divergedUntil().filter(_ -> diverged).map(Instant::toString).orElse(null),
-                m.transactions().map(Move.Transactions::count).orElse(null),
+                m.transactions().map(PrimaryChange.Transactions::count).orElse(null),
                 links.trace().orElse(null),
                 links.incident().or(() -> incidentBefore).orElse(null));
     }

@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
-import dev.siaga.city.PatroniNotes;
+import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.fence.Guard;
@@ -39,7 +39,7 @@ class PolicyDeletion {
     private final EstateRegistry estates;
     private final Retirement retirement;
     private final Guard guard;
-    private final PatroniNotes notes;
+    private final Engine engine;
     private final EstateRights rights;
     private final KeptRights kept;
     private final Refusals refusals;
@@ -50,7 +50,7 @@ class PolicyDeletion {
             EstateRegistry estates,
             Retirement retirement,
             Guard guard,
-            PatroniNotes notes,
+            Engine engine,
             EstateRights rights,
             KeptRights kept,
             Refusals refusals,
@@ -59,7 +59,7 @@ class PolicyDeletion {
         this.estates = estates;
         this.retirement = retirement;
         this.guard = guard;
-        this.notes = notes;
+        this.engine = engine;
         this.rights = rights;
         this.kept = kept;
         this.refusals = refusals;
@@ -169,7 +169,9 @@ class PolicyDeletion {
 
         @Override
         public boolean promotes() {
-            return leaver.estate().map(estate -> notes.promotes(estate.local())).orElse(true);
+            return leaver.estate()
+                    .map(estate -> engine.configuredAsPrimary(estate.local()))
+                    .orElse(true);
         }
     }
 }

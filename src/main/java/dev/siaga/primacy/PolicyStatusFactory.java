@@ -1,25 +1,24 @@
 package dev.siaga.primacy;
 
-import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.LevelEntry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Conditions;
 import dev.siaga.quorum.MembersFinding;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.FreezeCover;
-import dev.siaga.rules.failover.LivenessProbe;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.PolicyPhase;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Readiness;
-import dev.siaga.rules.failover.Reason;
 import dev.siaga.rules.failover.RuleResult;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.fencing.FreezeProtection;
+import dev.siaga.rules.failover.fencing.LivenessProbe;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.PolicyPhase;
 import dev.siaga.rules.words.Counts;
 import dev.siaga.rules.words.SiagaLevel;
 import dev.siaga.traffic.RoomForecast;
@@ -69,13 +68,15 @@ final class PolicyStatusFactory {
     static FailoverPolicyStatus of(
             FailoverPolicy policy,
             EstateRuntime estate,
-            Snapshot s, RuleResult result, Optional<String> obstacle,
+            Snapshot s,
+            RuleResult result,
+            Optional<String> obstacle,
             MembersFinding members,
             Function<Conditions, Optional<Condition>> dns,
-            Function<Move, MoveHistory.Links> linksOf) {
+            Function<PrimaryChange, MoveHistory.Links> linksOf) {
         Optional<FailoverPolicyStatus> before = Optional.ofNullable(policy.getStatus());
         FailoverDecision decision = result.decision();
-Readiness readiness = estate.readiness().told(s);
+        AlertLevel readiness = estate.readiness().told(s);
         List<LevelEntry> levels = levels(before, readiness, s);
         Optional<ReplicationStatus> replication = ReplicationStatus.of(estate, s);
         Conditions known = conditions(policy, before);
@@ -120,7 +121,7 @@ Readiness readiness = estate.readiness().told(s);
                 : Optional.empty();
     }
 
-    private static List<LevelEntry> levels(Optional<FailoverPolicyStatus> before, Readiness readiness, Snapshot s) {
+    private static List<LevelEntry> levels(Optional<FailoverPolicyStatus> before, AlertLevel readiness, Snapshot s) {
         List<LevelEntry> known = before.map(FailoverPolicyStatus::levelHistory).orElse(List.of());
         String level = readiness.level().word();
         if (!known.isEmpty() && known.getFirst().level().equals(level)) {
@@ -146,7 +147,7 @@ Readiness readiness = estate.readiness().told(s);
     }
 
     private static List<Condition> conditions(
-            Conditions conditions, Snapshot s, Readiness readiness, FreezeCover cover, MembersFinding members) {
+            Conditions conditions, Snapshot s, AlertLevel readiness, FreezeProtection cover, MembersFinding members) {
         boolean ready = readiness.level() == SiagaLevel.NORMAL || readiness.level() == SiagaLevel.SIAGA_3;
         return List.of(
                 conditions.of(
@@ -159,19 +160,27 @@ Readiness readiness = estate.readiness().told(s);
                 members.told(conditions),
                 conditions.of(
                         "Fenced",
-                        s.unsound().isEmpty() && !(s.permit() instanceof Permit.Absent),
-                        s.unsound().isPresent() ? Reason.FENCE_UNSOUND.word() : guarded(s) ? "Guarded" : "NotGuarded",
-                        s.unsound()
+                        s.ineligibleReason().isEmpty() && !(s.permit() instanceof Permit.Absent),
+                        s.ineligibleReason().isPresent()
+                                ? Reason.FENCE_UNSOUND.word()
+                                : guarded(s) ? "Guarded" : "NotGuarded",
+                        s.ineligibleReason()
                                 .orElse(
                                         guarded(s)
                                                 ? "Patroni's lock in this city is judged by the permit"
                                                 : "this city has no permit yet: it is guarded once the estate is adopted")),
                 freezeCovered(conditions, cover),
                 PromotionCondition.of(
-                        conditions, PatroniFence.promotionProtection(s.evidence(), s.estate().timing())),
+                        conditions,
+                        s.estate()
+                                .engine()
+                                .promotionProtection(s.observation(), s.estate().timing())),
                 writesOpen(
                         conditions,
-                        s.evidence().settings().map(Evidence.Settings::writes).orElse(Evidence.Writes.OPEN)));
+                        s.observation()
+                                .settings()
+                                .map(Observation.Settings::writes)
+                                .orElse(Observation.Writes.OPEN)));
     }
 
     private static Condition quorumReachable(Conditions conditions, Quorum quorum) {
@@ -183,7 +192,7 @@ Readiness readiness = estate.readiness().told(s);
         };
     }
 
-    private static Condition writesOpen(Conditions conditions, Evidence.Writes writes) {
+    private static Condition writesOpen(Conditions conditions, Observation.Writes writes) {
         return switch (writes) {
             case OPEN ->
                 conditions.of("WritesOpen", true, "Open", "nothing in Patroni's configuration closes writes here");
@@ -205,25 +214,25 @@ Readiness readiness = estate.readiness().told(s);
         };
     }
 
-    private static Condition freezeCovered(Conditions conditions, FreezeCover cover) {
+    private static Condition freezeCovered(Conditions conditions, FreezeProtection cover) {
         return switch (cover) {
-            case FreezeCover.Watchdog ignored ->
+            case FreezeProtection.Watchdog ignored ->
                 conditions.of(FREEZE_COVERED, true, "Watchdog", "a required watchdog resets what freezes");
-            case FreezeCover.Kubelet(Duration within) ->
+            case FreezeProtection.Kubelet(Duration within) ->
                 conditions.of(
                         FREEZE_COVERED,
                         true,
                         "LivenessProbe",
                         "the kubelets end frozen members within %d s, before another city may be promoted"
                                 .formatted(within.toSeconds()));
-            case FreezeCover.NoProbe(Duration needed) ->
+            case FreezeProtection.NoProbe(Duration needed) ->
                 conditions.of(
                         FREEZE_COVERED,
                         false,
                         "NoLivenessProbe",
                         "a member's Pod has no livenessProbe on Patroni's port: nothing ends it when it freezes and no operator lives; "
                                 + remedy(needed));
-            case FreezeCover.TooSlow(Duration within, Duration needed) ->
+            case FreezeProtection.TooSlow(Duration within, Duration needed) ->
                 conditions.of(
                         FREEZE_COVERED,
                         false,
@@ -231,7 +240,7 @@ Readiness readiness = estate.readiness().told(s);
                         "a frozen member lives for up to %d s, longer than the %d s after which another city may be promoted; "
                                         .formatted(within.toSeconds(), needed.toSeconds())
                                 + remedy(needed));
-            case FreezeCover.Unknown ignored ->
+            case FreezeProtection.Unknown ignored ->
                 conditions.unknown(FREEZE_COVERED, "NoMembers", "no Patroni member of this city is known");
         };
     }
@@ -252,6 +261,4 @@ Readiness readiness = estate.readiness().told(s);
                 before.map(FailoverPolicyStatus::conditions).orElse(null),
                 policy.getMetadata().getGeneration());
     }
-
-    
 }

@@ -14,15 +14,15 @@ import dev.siaga.quorum.Moves;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumWrites;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Fence;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Reason;
-import dev.siaga.rules.failover.Receipts;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.Timing;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -127,7 +127,7 @@ public class Primacy {
             return false;
         }
         EstateKey key = estate.key();
-        Beacon beacon = estate.report(estate.clock().now());
+        Heartbeat heartbeat = estate.report(estate.clock().now());
         Lsn end = estate.evidence().furthest().map(Member.Running::position).orElse(Lsn.ZERO);
         EpochRecord stopped = planned(estate, record.get())
                 ? record.get().handedAt(end)
@@ -137,7 +137,7 @@ public class Primacy {
                         new Compare.ModifiedAt(key.epochKey(), seen.epochRevision()))
                 .then(
                         new Operation.Delete(key.holderKey()),
-                        QuorumWrites.beacon(estate, fenced ? beacon.fenced(epoch) : beacon, session.get()),
+                        QuorumWrites.beacon(estate, fenced ? heartbeat.fenced(epoch) : heartbeat, session.get()),
                         QuorumWrites.epoch(key, stopped.downFor(estate.downtime())));
         return etcd.applied(txn, estate.patience());
     }
@@ -186,17 +186,17 @@ public class Primacy {
         return estate.reading()
                 .epoch()
                 .filter(e -> e.epoch() == epoch)
-                .flatMap(e -> e.receipts().leader(estate.self()));
+                .flatMap(e -> e.syncStandbys().leader(estate.self()));
     }
 
     /** Writes down who has an epoch's commits, or that its holder is suspected: over the record that this was decided from, so that a holder which renews comes first. */
-    public boolean receipts(EstateRuntime estate, QuorumReading seen, long epoch, Receipts receipts) {
+    public boolean receipts(EstateRuntime estate, QuorumReading seen, long epoch, SyncStandbySet syncStandbys) {
         EstateKey key = estate.key();
         return seen.epoch()
                 .filter(e -> e.epoch() == epoch)
                 .filter(e -> etcd.applied(
                         Txn.when(new Compare.ModifiedAt(key.epochKey(), seen.epochRevision()))
-                                .then(QuorumWrites.epoch(key, e.received(receipts))),
+                                .then(QuorumWrites.epoch(key, e.received(syncStandbys))),
                         estate.patience()))
                 .isPresent();
     }
@@ -236,15 +236,15 @@ public class Primacy {
         EstateKey key = estate.key();
         QuorumReading seen = estate.reading();
         Optional<EpochRecord> record = seen.epoch().filter(e -> e.epoch() == epoch);
-        Beacon beacon = estate.report(estate.clock().now());
-        if (record.isEmpty() || beacon.fencedEpoch() >= epoch) {
+        Heartbeat heartbeat = estate.report(estate.clock().now());
+        if (record.isEmpty() || heartbeat.fencedEpoch() >= epoch) {
             return false;
         }
         Txn txn = Txn.when(
                         new Compare.ValueIs(key.holderKey(), QuorumDocuments.holder(estate.self(), epoch)),
                         new Compare.LeaseIs(key.holderKey(), session.lease()),
                         new Compare.ModifiedAt(key.epochKey(), seen.epochRevision()))
-                .then(QuorumWrites.epoch(key, record.get()), QuorumWrites.beacon(estate, beacon, session));
+                .then(QuorumWrites.epoch(key, record.get()), QuorumWrites.beacon(estate, heartbeat, session));
         return etcd.applied(txn, estate.patience());
     }
 

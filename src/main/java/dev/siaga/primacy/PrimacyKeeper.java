@@ -10,9 +10,9 @@ import dev.siaga.primacy.HoldingProof.Outcome;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.QuorumWrites;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Timing;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,30 +31,28 @@ import org.jboss.logging.Logger;
 public class PrimacyKeeper {
     private static final Logger LOG = Logger.getLogger(PrimacyKeeper.class);
 
-    private final RenewalLane ofHolders;
-    private final RenewalLane ofOthers;
+    private final Renewals ofHolders;
+    private final Renewals ofOthers;
     private final Permits permits;
     private final QuorumReader reader;
     private final RenewalMetrics metrics;
-    private final Adoptions adoptions;
+
     private final HoldingProof proof = new HoldingProof(this::send);
     /** The permits that this replica wrote last. */
     private final Map<EstateRuntime, Permits.Stored> written = Collections.synchronizedMap(new WeakHashMap<>());
 
-    PrimacyKeeper(Etcd etcd, Permits permits, QuorumReader reader, RenewalMetrics metrics, Adoptions adoptions) {
-        this.ofHolders = new RenewalLane(etcd);
-        this.ofOthers = new RenewalLane(etcd);
+    PrimacyKeeper(Etcd etcd, Permits permits, QuorumReader reader, RenewalMetrics metrics) {
+        this.ofHolders = new Renewals(etcd);
+        this.ofOthers = new Renewals(etcd);
         this.permits = permits;
         this.reader = reader;
         this.metrics = metrics;
-        this.adoptions = adoptions;
     }
 
     /** Reads the permit once, also where no session proves anything: nothing is decided before. */
     void learn(EstateRuntime estate) {
         if (!estate.permitSight().known()) {
-            estate.permitLearned(
-                    lane(estate).api().get(() -> permits.read(estate.key())).permit());
+            estate.permitLearned(permits.read(estate.key()).permit());
         }
     }
 
@@ -69,7 +67,7 @@ public class PrimacyKeeper {
         }
         if (held(estate).isEmpty()) {
             if (!estate.permitSight().isFinal()) {
-                ofOthers.api().run(() -> PermitRequest.timed(estate, () -> permits.seal(estate, stored)));
+                PermitRequest.timed(estate, () -> permits.seal(estate, stored));
             } else {
                 permits.protect(stored);
             }
@@ -84,12 +82,7 @@ public class PrimacyKeeper {
 
     private Permits.Stored read(EstateRuntime estate) {
         written.remove(estate);
-        long came = estate.clock().nanoTime();
-        Permits.Stored stored = lane(estate).api().get(() -> {
-            adoptions.waited(
-                    came, estate.estate().timing().renewEvery(), estate.clock().nanoTime());
-            return PermitRequest.timed(estate, () -> permits.read(estate.key()));
-        });
+        Permits.Stored stored = PermitRequest.timed(estate, () -> permits.read(estate.key()));
         estate.permitSeen(stored.permit());
         estate.guard().permitKept(stored.kept());
         return stored;
@@ -134,7 +127,7 @@ public class PrimacyKeeper {
         return estate.reading().heldBy(estate.self());
     }
 
-    private RenewalLane lane(EstateRuntime estate) {
+    private Renewals lane(EstateRuntime estate) {
         return held(estate).isPresent() ? ofHolders : ofOthers;
     }
 
@@ -147,20 +140,15 @@ public class PrimacyKeeper {
 
     /** Every city writes at each renewal: so each knows at once when the quorum takes no writes. */
     private QuorumAnswer<TxnResult> send(EstateRuntime estate, Txn txn) {
-        QuorumAnswer<TxnResult> answer = lane(estate).quorum().write(txn, estate.patience());
+        QuorumAnswer<TxnResult> answer = lane(estate).write(txn, estate.patience());
         estate.sight().wrote(answer, estate.estate().timing());
-        if (answer instanceof QuorumAnswer.Unavailable<?> silence
-                && silence.ambiguous()
-                && estate.permit() instanceof Permit.Primary) {
-            adoptions.fallBehind(estate.clock().nanoTime());
-        }
+
         return answer;
     }
 
     /** Without a session nothing can be written either: whoever has none may be refused one. */
     void unproven(EstateRuntime estate, QuorumAnswer.Unavailable<?> why) {
         estate.sight().wrote(why, estate.estate().timing());
-        adoptions.fallBehind(estate.clock().nanoTime());
     }
 
     /** Whether that planned move goes on: the record that was just written anew says so. */
@@ -172,14 +160,11 @@ public class PrimacyKeeper {
                 .isPresent();
     }
 
-    /** False when another replica wrote in between. Only who has something to write waits for a turn, and by then the permit may have ended. */
+    /** False when another replica wrote in between.  */
     private boolean extend(EstateRuntime estate, Permits.Stored stored, Sessions.Proof session, Timing timing) {
-        return extension(estate, stored.permit(), session, timing).isEmpty()
-                || ofHolders
-                        .api()
-                        .get(() -> extension(estate, stored.permit(), session, timing)
-                                .map(next -> write(estate, stored, next, session, timing))
-                                .orElse(true));
+        return extension(estate, stored.permit(), session, timing)
+                .map(next -> write(estate, stored, next, session, timing))
+                .orElse(true);
     }
 
     /** Empty when the permit stays as it is. */
@@ -218,11 +203,7 @@ public class PrimacyKeeper {
         estate.guard().permitKept(now.get().kept());
         estate.permitSeen(next);
         metrics.renewed(session);
-        adoptions.renewed(
-                estate.key(),
-                Duration.between(session.sentAt(), estate.clock().now()),
-                timing.renewEvery(),
-                estate.clock().nanoTime());
+
         return true;
     }
 

@@ -1,23 +1,17 @@
 package dev.siaga.primacy;
 
-import dev.siaga.city.CityObserver;
-import dev.siaga.city.CommitSettingsPoll;
 import dev.siaga.city.WayWatcher;
-import dev.siaga.city.WriteTrial;
-import dev.siaga.estate.Crowd;
-import dev.siaga.estate.EstateKey;
+import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.GuardWatch;
-import dev.siaga.operator.Backlog;
-import dev.siaga.operator.Brake;
-import dev.siaga.operator.Chores;
 import dev.siaga.operator.Loop;
 import dev.siaga.operator.Refusals;
-import dev.siaga.operator.Turnstile;
+import dev.siaga.operator.WorkQueue;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.Sessions;
+import dev.siaga.rules.failover.model.Permit;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -26,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
@@ -46,11 +40,10 @@ public class PrimacyLoops {
     private static final Duration TURN = Duration.ofMillis(250);
 
     private final EstateRegistry estates;
-    private final CityObserver observer;
-    private final WriteTrial trial;
-    private final CommitSettingsPoll commits;
+    private final Engine engine;
+    private final List<Engine.Check> checks;
     private final WayWatcher ways;
-    private final Guard guard;
+
     private final GuardWatch guardWatch;
     private final QuorumReader reader;
     private final RenewalRounds rounds;
@@ -59,20 +52,12 @@ public class PrimacyLoops {
     private final Refusals refusals;
     private final boolean enabled;
     private final Duration lookEvery;
-    private volatile Duration share = Duration.ZERO;
-    private final Chores<EstateKey> looking = new Chores<>(Turnstile.briskAtLeast(() -> share));
-
-    private final Chores<EstateKey> trying = new Chores<>(Turnstile.unhurried());
-    private final Chores<EstateKey> verifying = new Chores<>(Turnstile.brisk());
-    private final Chores<EstateKey> guarding = new Chores<>(Turnstile.patient());
 
     private volatile List<Loop> loops = List.of();
 
     PrimacyLoops(
             EstateRegistry estates,
-            CityObserver observer,
-            WriteTrial trial,
-            CommitSettingsPoll commits,
+            Engine engine,
             WayWatcher ways,
             Guard guard,
             GuardWatch guardWatch,
@@ -81,18 +66,19 @@ public class PrimacyLoops {
             PrimacyKeeper keeper,
             EstateNews news,
             Refusals refusals,
-            Backlog backlog,
             @ConfigProperty(name = "siaga.loops", defaultValue = "true") boolean enabled,
             @ConfigProperty(name = "siaga.look-every", defaultValue = "0.9S") Duration lookEvery) {
         this.estates = estates;
-        this.observer = observer;
-        this.trial = trial;
-        this.commits = commits;
+        this.engine = engine;
+        this.checks = Stream.concat(
+                        engine.checks().stream(),
+                        Stream.of(new Engine.Check("looking at the fence", guard::dueWithAll, guard::check)))
+                .toList();
         this.ways = ways;
-        this.guard = guard;
+
         this.guardWatch = guardWatch;
         this.reader = reader;
-        this.rounds = new RenewalRounds(sessions, keeper, refusals, backlog);
+        this.rounds = new RenewalRounds(sessions, keeper, refusals);
         this.keeper = keeper;
         this.news = news;
         this.refusals = refusals;
@@ -107,12 +93,12 @@ public class PrimacyLoops {
         estates.start();
         guardWatch.start();
         loops = List.of(
-                new Loop("observer", LOOK_TURN, this::look).start(),
+                new Loop("observer", LOOK_TURN, this::submitDueJobs).start(),
                 new Loop("quorum-reader", READ_EVERY, reader::readAll).start(),
                 new Loop("quorum-glimpse", TURN, reader::glimpse).start(),
                 new Loop("keeper", TURN, () -> rounds.turn(estates.all())).start(),
                 new Loop("news", NEWS_EVERY, news::look).start(),
-                new Loop("ways", TURN, this::askOtherCities).start());
+                new Loop("ways", TURN, () -> estates.all().forEach(ways::look)).start());
         LOG.infof("city=%s keeping primacy", estates.self());
     }
 
@@ -128,45 +114,39 @@ public class PrimacyLoops {
                 .orElse(Map.entry("none", Duration.ZERO));
     }
 
-    private void look() {
-        Brake.FOR_PERMITS.press(OverduePermits.many(estates.all()));
-        if (rounds.lag(estates.all())) {
-            Brake.FOR_PERMITS.touch();
-        }
-        refusals.forgetOld();
-        LookPace pace = LookPace.of(estates.all(), lookEvery, Brake.FOR_PERMITS.drags());
-        share = LookPace.share(estates.all(), pace.sparing());
-        whereDue(estate -> estate.looks().lookDue(pace.of(estate)) && !rests(estate), looking, this::look);
-        whereDue(trial::due, trying, estate -> guarded(estate, "asking whether Patroni takes changes", trial::attempt));
-        whereDue(commits::due, verifying, estate -> guarded(estate, "reading the settings of commits", commits::poll));
-        whereDue(guard::dueWithAll, guarding, estate -> guarded(estate, "looking at the fence", guard::check));
-    }
-
-    private void askOtherCities() {
-        Crowd crowd = estates.crowd();
-        estates.all().forEach(estate -> ways.look(estate, crowd));
-    }
-
-    private void whereDue(Predicate<EstateRuntime> due, Chores<EstateKey> chores, Consumer<EstateRuntime> work) {
-        for (EstateRuntime estate : estates.all()) {
-            if (!chores.underWay(estate.key()) && due.test(estate)) {
-                chores.begin(estate.key(), () -> work.accept(estate));
-            }
-        }
-    }
-
     /** Asked in the loop itself, since most do. What fails here fails in the look, too, and is told there. */
     private boolean rests(EstateRuntime estate) {
         try {
-            return observer.rests(estate);
+            return engine.pollCanWait(estate);
         } catch (RuntimeException _) {
             return false;
         }
     }
 
-    private void look(EstateRuntime estate) {
+    private void submitDueJobs() {
+        refusals.forgetOld();
+        for (EstateRuntime estate : estates.all()) {
+            if (estate.looks().lookDue(lookEvery) && !rests(estate)) {
+                WorkQueue.SHARED.submitIfIdle(priorityOfPoll(estate), this, estate.key(), () -> poll(estate));
+            }
+            checks.stream()
+                    .filter(check -> check.due().test(estate))
+                    .forEach(check -> WorkQueue.SHARED.submitIfIdle(
+                            estate.priority(), check, estate.key(), () -> guarded(estate, check.what(), check.run())));
+        }
+    }
+
+    /** A permit is renewed only if the database was polled within the permit's duration. */
+    static WorkQueue.Priority priorityOfPoll(EstateRuntime estate) {
+        Duration recent = estate.estate().timing().permit().dividedBy(3);
+        return estate.permit() instanceof Permit.Primary && !estate.looks().lookedWithin(recent)
+                ? WorkQueue.Priority.PERMIT
+                : estate.priority();
+    }
+
+    private void poll(EstateRuntime estate) {
         guarded(estate, "reading the permit", keeper::learn);
-        guarded(estate, "looking at Patroni", observer::look);
+        guarded(estate, "looking at " + estate.estate().engine().name(), engine::poll);
         guarded(estate, "judging what was seen", news::looked);
     }
 

@@ -2,14 +2,14 @@ package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.CandidateRanking;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Reason;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.eligibility.CandidateRanking;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.words.City;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -26,10 +26,8 @@ import java.util.stream.Stream;
 /** What the leading replica measures of each estate. Labels are bounded by the number of estates and cities. */
 @Singleton
 class PrimacyMetrics {
-    /** All gauges of all estates are told at once, and the more there are the less often. */
+    /** All gauges of all estates are told at once. */
     private static final long TELL_EVERY = Duration.ofSeconds(1).toNanos();
-
-    private static final int ESTATES_A_SECOND = 60;
 
     /** {@code lookedAt}: when the city's own Patroni cluster was last seen, or the estate first met without a sight of it. */
     private record Row(EstateRuntime estate, Snapshot seen, Instant lookedAt) {}
@@ -99,7 +97,7 @@ class PrimacyMetrics {
     private void tellInTurn() {
         long last = toldAt.get();
         long now = System.nanoTime();
-        if (now - last >= TELL_EVERY * (1 + latest.size() / ESTATES_A_SECOND) && toldAt.compareAndSet(last, now)) {
+        if (now - last >= TELL_EVERY && toldAt.compareAndSet(last, now)) {
             tell();
         }
     }
@@ -114,7 +112,7 @@ class PrimacyMetrics {
         rows(holder, r -> r.seen.estate().cities().stream().map(city -> row(r, city, holds(r.seen, city) ? 1 : 0)));
         rows(lag, PrimacyMetrics::lags);
         rows(evidence, r -> own(r, age(r)));
-        rows(fence, r -> own(r, r.seen.unsound().isEmpty() ? 1 : 0));
+        rows(fence, r -> own(r, r.seen.ineligibleReason().isEmpty() ? 1 : 0));
         rows(candidates, PrimacyMetrics::successors);
         losses.tell();
         commits.tell();
@@ -139,7 +137,7 @@ class PrimacyMetrics {
 
     /** A move is counted by the city that became primary, when its end is first seen there. */
     private void countMoves(EstateRuntime estate) {
-        for (Move move : estate.reading().moves().reversed()) {
+        for (PrimaryChange move : estate.reading().moves().reversed()) {
             boolean fresh = move.epoch() > countedMoves.getOrDefault(estate.key(), 0L);
             if (fresh && move.completedAt().isPresent()) {
                 countedMoves.put(estate.key(), move.epoch());
@@ -158,7 +156,7 @@ class PrimacyMetrics {
         registry.timer("siaga.failover.duration", tags(estate));
     }
 
-    private void count(EstateRuntime estate, Move move) {
+    private void count(EstateRuntime estate, PrimaryChange move) {
         Tags tags = tags(estate.key());
         registry.counter("siaga.failover", tags.and("reason", move.reason())).increment();
         move.took().ifPresent(registry.timer("siaga.failover.duration", tags)::record);
@@ -168,8 +166,8 @@ class PrimacyMetrics {
         if (!(r.seen.quorum() instanceof Quorum.Reachable q) || q.epoch().isEmpty()) {
             return Stream.empty();
         }
-        return q.beacons().values().stream()
-                .filter(Beacon::showsLog)
+        return q.heartbeats().values().stream()
+                .filter(Heartbeat::showsLog)
                 .map(b -> row(r, b.city(), q.epoch().get().position().aheadOf(b.position())));
     }
 
@@ -179,13 +177,13 @@ class PrimacyMetrics {
             return Stream.empty();
         }
         int could = CandidateRanking.successors(
-                        r.seen.estate(), q.epoch().get(), q.beacons().values())
+                        r.seen.estate(), q.epoch().get(), q.heartbeats().values())
                 .size();
         return own(r, could);
     }
 
     private static Instant lookedAt(Row before, Snapshot seen) {
-        return seen.evidence() instanceof Evidence.Observed o
+        return seen.observation() instanceof Observation.Observed o
                 ? o.at()
                 : before == null ? seen.now() : before.lookedAt();
     }

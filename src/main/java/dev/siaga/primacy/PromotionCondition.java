@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.operator.Conditions;
-import dev.siaga.rules.failover.PromotionCover;
+import dev.siaga.rules.failover.model.PromotionProtection;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 
@@ -11,22 +11,22 @@ final class PromotionCondition {
 
     private PromotionCondition() {}
 
-    static Condition of(Conditions conditions, PromotionCover cover) {
+    static Condition of(Conditions conditions, PromotionProtection cover) {
         return switch (cover) {
-            case PromotionCover.Watchdog _ ->
+            case PromotionProtection.Watchdog _ ->
                 conditions.of(
                         TYPE,
                         true,
                         "Watchdog",
                         "a required watchdog resets a member whose promotion outlives its lock");
-            case PromotionCover.Hook(Duration after) ->
+            case PromotionProtection.Hook(Duration after) ->
                 conditions.of(
                         TYPE,
                         true,
                         "Guarded",
                         "Patroni's hook ends a promotion whose lock wasn't renewed for %d s, before another city may be promoted"
                                 .formatted(after.toSeconds()));
-            case PromotionCover.NoHook(Duration most) ->
+            case PromotionProtection.NoHook(Duration most) ->
                 conditions.of(
                         TYPE,
                         false,
@@ -35,7 +35,7 @@ final class PromotionCondition {
                                 + " query can delay its end: without a living operator this city could accept writes after"
                                 + " another was promoted; "
                                 + remedy(most));
-            case PromotionCover.TooSlow(Duration after, Duration most) ->
+            case PromotionProtection.TooSlow(Duration after, Duration most) ->
                 conditions.of(
                         TYPE,
                         false,
@@ -43,7 +43,7 @@ final class PromotionCondition {
                         "Patroni's hook ends a promotion only when its lock wasn't renewed for %d s; "
                                         .formatted(after.toSeconds())
                                 + remedy(most));
-            case PromotionCover.Unknown _ ->
+            case PromotionProtection.Unknown _ ->
                 conditions.unknown(TYPE, "NoMembers", "no Patroni member of this city has told its configuration");
         };
     }

@@ -85,7 +85,7 @@ final class Renewals {
             throw e;
         } finally {
             if (moreToSend()) {
-                Thread.startVirtualThread(this::sendNext);
+                Thread.ofPlatform().name("siaga-renewal-batch").daemon().start(this::sendNext);
             }
         }
     }

@@ -1,18 +1,18 @@
 package dev.siaga.primacy;
 
-import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Replication;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.DurationText;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Reason;
-import dev.siaga.rules.failover.Receipts;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Synchrony;
+import dev.siaga.rules.failover.model.EngineTraits;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.sync.SyncReplicationStatus;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.watch.Ways;
 import dev.siaga.rules.words.City;
@@ -39,7 +39,7 @@ record ReplicationStatus(
         boolean counts,
         int needed,
         List<City> receiving,
-        Optional<Synchrony> standing,
+        Optional<SyncReplicationStatus> standing,
         Optional<Duration> way,
         Optional<String> unverified) {
     static final String TYPE = "Synchronous";
@@ -52,39 +52,40 @@ record ReplicationStatus(
     /** Empty while nobody knows who is primary. */
     static Optional<ReplicationStatus> of(EstateRuntime estate, Snapshot s) {
         return s.quorum() instanceof Quorum.Reachable q
-                ? q.epoch().map(record -> of(estate, s, q, record.city(), record.receipts()))
+                ? q.epoch().map(record -> of(estate, s, q, record.city(), record.syncStandbys()))
                 : Optional.empty();
     }
 
     private static ReplicationStatus of(
-            EstateRuntime estate, Snapshot s, Quorum.Reachable q, City primary, Receipts receipts) {
+            EstateRuntime estate, Snapshot s, Quorum.Reachable q, City primary, SyncStandbySet syncStandbys) {
         Estate policy = s.estate();
         Map<City, CityFindings> findings = new HashMap<>(estate.reading().findings());
         findings.put(s.self(), estate.findings());
         List<City> receiving = policy.cities().stream()
-                .filter(city -> !city.equals(primary) && q.beacons().containsKey(city))
+                .filter(city -> !city.equals(primary) && q.heartbeats().containsKey(city))
                 .filter(city -> findings.getOrDefault(city, CityFindings.NONE)
                         .streaming()
                         .orElse(false))
                 .toList();
-        int needed = Receipts.needed(policy.cities().size());
+        int needed = SyncStandbySet.needed(policy.cities().size());
         return new ReplicationStatus(
-                receipts.waits(),
+                syncStandbys.waits(),
                 needed,
                 receiving,
                 policy.commits().synchronous()
-                        ? receipts.notWaiting()
-                                .<Synchrony>map(Synchrony.NotWaiting::new)
-                                .or(() -> Optional.of(Synchrony.of(
+                        ? syncStandbys
+                                .notWaiting()
+                                .<SyncReplicationStatus>map(SyncReplicationStatus.NotWaiting::new)
+                                .or(() -> Optional.of(SyncReplicationStatus.of(
                                         policy.cities(),
                                         policy.commits(),
-                                        receipts.waits(),
-                                        new Synchrony.Streaming(
+                                        syncStandbys.waits(),
+                                        new SyncReplicationStatus.Streaming(
                                                 Set.copyOf(receiving),
                                                 leaders(q),
-                                                Synchrony.namesake(s, q),
-                                                Synchrony.shared(s, receipts),
-                                                undoing(findings),
+                                                SyncReplicationStatus.duplicateName(s, q),
+                                                SyncReplicationStatus.shared(s, syncStandbys),
+                                                undoing(policy.engine(), findings),
                                                 overwritten(s)))))
                         : Optional.empty(),
                 way(findings, primary, policy.cities(), needed),
@@ -106,34 +107,32 @@ record ReplicationStatus(
 
     private static Map<City, String> leaders(Quorum.Reachable q) {
         Map<City, String> leaders = new HashMap<>();
-        for (Beacon beacon : q.beacons().values()) {
-            beacon.leader().ifPresent(name -> leaders.put(beacon.city(), name));
+        for (Heartbeat heartbeat : q.heartbeats().values()) {
+            heartbeat.leader().ifPresent(name -> leaders.put(heartbeat.city(), name));
         }
         return leaders;
     }
 
-    private static Map<City, String> undoing(Map<City, CityFindings> findings) {
+    private static Map<City, String> undoing(EngineTraits engine, Map<City, CityFindings> findings) {
         Map<City, String> undoing = new HashMap<>();
-        findings.forEach((city, found) -> found.maker()
-                .flatMap(Maker::of)
-                .filter(maker -> maker.moves() != Maker.Moves.BY_PATRONI)
-                .ifPresent(maker -> undoing.put(city, maker.word())));
+        findings.forEach((city, found) ->
+                found.maker().filter(engine::overwritesSyncStandbyNames).ifPresent(maker -> undoing.put(city, maker)));
         return undoing;
     }
 
     private static boolean overwritten(Snapshot s) {
-        return s.evidence()
+        return s.observation()
                 .settings()
-                .map(Evidence.Settings::awaited)
-                .filter(Evidence.Awaited::overwritten)
+                .map(Observation.Settings::awaited)
+                .filter(Observation.SyncStandbyNames::overwritten)
                 .isPresent();
     }
 
     /** Whether each commit waits, and not for a city that doesn't receive. */
     Optional<Duration> commitWait() {
-        boolean waits = standing.map(now -> now instanceof Synchrony.InStep
-                        || now instanceof Synchrony.Coming
-                        || now instanceof Synchrony.Shared)
+        boolean waits = standing.map(now -> now instanceof SyncReplicationStatus.InSync
+                        || now instanceof SyncReplicationStatus.CatchingUp
+                        || now instanceof SyncReplicationStatus.Shared)
                 .orElse(counts && receiving.size() >= needed);
         return waits ? way : Optional.empty();
     }
@@ -174,7 +173,7 @@ record ReplicationStatus(
 
     private Optional<Condition> condition(Conditions conditions) {
         return standing.map(now -> switch (now) {
-            case Synchrony.InStep _ ->
+            case SyncReplicationStatus.InSync _ ->
                 conditions.of(
                         TYPE,
                         true,
@@ -184,54 +183,54 @@ record ReplicationStatus(
                                         .map(why ->
                                                 ", if synchronous_commit is on. Siaga can't read that setting; " + why)
                                         .orElse(""));
-            case Synchrony.NotWaiting(String why) ->
+            case SyncReplicationStatus.NotWaiting(String why) ->
                 conditions.of(
                         TYPE,
                         false,
                         Reason.COMMITS_NOT_WAITING.word(),
                         "commits don't wait for other cities, so a failover may lose the last writes; " + why);
-            case Synchrony.Coming _ ->
+            case SyncReplicationStatus.CatchingUp _ ->
                 conditions.of(
                         TYPE,
                         false,
                         "ComingInStep",
                         "commits begin to wait for other cities: until each of these certainly has all that was written before, a failover may lose the last writes");
-            case Synchrony.TooFew _ ->
+            case SyncReplicationStatus.TooFew _ ->
                 conditions.of(
                         TYPE,
                         false,
                         "TooFewCities",
                         "%s: commits wait until %s. Bring other cities back, or set onReplicasLost to Degrade"
                                 .formatted(receive(), have()));
-            case Synchrony.Degraded _ ->
+            case SyncReplicationStatus.Degraded _ ->
                 conditions.of(
                         TYPE,
                         false,
                         "Degraded",
                         "%s: commits wait for nobody until enough do, and a failover may lose the last writes"
                                 .formatted(receive()));
-            case Synchrony.Alike(String member) ->
+            case SyncReplicationStatus.DuplicateNames(String member) ->
                 conditions.of(
                         TYPE,
                         false,
                         "MembersAlike",
                         "two cities have a member %s, and PostgreSQL tells standbys apart by their names: give the members of each city other names"
                                 .formatted(member));
-            case Synchrony.Shared(String member) ->
+            case SyncReplicationStatus.Shared(String member) ->
                 conditions.of(
                         TYPE,
                         false,
                         "MembersAlike",
                         "two standbys have streamed under the name %s, and PostgreSQL takes the receipts of either: give them other names, and bring back each city that is away"
                                 .formatted(member));
-            case Synchrony.Undone(City city, String maker) ->
+            case SyncReplicationStatus.Undone(City city, String maker) ->
                 conditions.of(
                         TYPE,
                         false,
                         "MakerUndoes",
                         "the operator of %s in %s writes Patroni's configuration anew and takes out whom commits wait for: replication stays asynchronous"
                                 .formatted(maker, city));
-            case Synchrony.EngineManaged _ ->
+            case SyncReplicationStatus.EngineManaged _ ->
                 conditions.of(
                         TYPE,
                         false,

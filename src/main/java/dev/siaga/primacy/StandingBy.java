@@ -1,14 +1,14 @@
 package dev.siaga.primacy;
 
-import dev.siaga.city.PatroniNotes;
+import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Fence;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Reason;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,12 +22,12 @@ import java.util.Optional;
 public class StandingBy {
     private final Permits permits;
     private final Guard guard;
-    private final PatroniNotes notes;
+    private final Engine engine;
 
-    public StandingBy(Permits permits, Guard guard, PatroniNotes notes) {
+    public StandingBy(Permits permits, Guard guard, Engine engine) {
         this.permits = permits;
         this.guard = guard;
-        this.notes = notes;
+        this.engine = engine;
     }
 
     /** Rewrites the permit as ended, early enough that also a member whose clock is behind may not renew from now on, and as closed. */
@@ -190,15 +190,16 @@ public class StandingBy {
      * Patroni's members may answer with what they read before.
      */
     private boolean standsByForGood(EstateRuntime estate) {
-        return estate.permitSight().closedFor().compareTo(Fence.ADMISSION_LAG) >= 0 && notes.standBy(estate.local());
+        return estate.permitSight().closedFor().compareTo(Fence.ADMISSION_LAG) >= 0
+                && engine.configuredAsStandby(estate.local());
     }
 
     /** When the planned move began that keeps this city on standby. What was seen before the API server did so may have been undone. */
     private Optional<Instant> keepingMove(EstateRuntime estate) {
         return estate.permit() instanceof Permit.Primary handing
-                        && estate.evidence() instanceof Evidence.Observed seen
+                        && estate.evidence() instanceof Observation.Observed seen
                         && estate.permitSight().keptOnStandby(seen.at())
-                        && notes.standBy(estate.local())
+                        && engine.configuredAsStandby(estate.local())
                 ? handing.handing()
                 : Optional.empty();
     }

@@ -1,44 +1,39 @@
 package dev.siaga.primacy;
 
-import dev.siaga.estate.Crowd;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.FailoverDecision.Promote;
-import dev.siaga.rules.failover.NextPrimary;
-import dev.siaga.rules.failover.Reason;
 import dev.siaga.rules.failover.RuleResult;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision.Promote;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.NextPrimary;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
-/**
- * What was seen and decided for an estate, and what stood in the way of it.
- *
- * @param inLine other estates come first
- */
-record Step(Snapshot seen, RuleResult result, Optional<String> obstacle, boolean inLine) {
+/** What was observed and decided for an estate, and what blocked the decision. */
+record Step(Snapshot seen, RuleResult result, Optional<String> obstacle) {
     static final Duration AGAIN = Duration.ofMillis(500);
     static final Duration SOON = Duration.ofMillis(150);
     /** For what only time changes, and for figures. */
     static final Duration AT_REST = Duration.ofSeconds(3);
 
-    FailoverDecision decision() { return result.decision(); }
+    private static final int MOST_AT_ONCE = 5;
 
-boolean goesOn(boolean raced) {
-        return !inLine && decision().goesOn(obstacle.isEmpty(), raced);
+    FailoverDecision decision() {
+        return result.decision();
     }
 
-    /** Who waits in a long line is looked at seldom. That the last look has grown old is nothing to tell then. */
-    boolean betweenLooks(EstateRuntime estate) {
-        return inLine
-                && seen.evidence() instanceof Evidence.Blind
-                && estate.evidence() instanceof Evidence.Observed
-                && estate.permitSight().known();
+    /** Whether the next step follows at once, in the same reconciliation. */
+    static boolean goOn(List<Step> taken) {
+        Step last = taken.getLast();
+        boolean raced =
+                taken.size() > 1 && taken.get(taken.size() - 2).obstacle().isPresent();
+        return taken.size() < MOST_AT_ONCE
+                && last.decision().goesOn(last.obstacle().isEmpty(), raced);
     }
 
     boolean awaitsAnother() {
-        return !inLine && NextPrimary.awaited(seen, decision());
+        return NextPrimary.awaited(seen, decision());
     }
 
     /**
@@ -46,19 +41,17 @@ boolean goesOn(boolean raced) {
      * so may the city's own new primary: until it is seen, nobody writes. Where nothing is to be done,
      * {@link EstateNews} tells when that changes.
      */
-    Duration again(Crowd crowd) {
+    Duration again() {
         if (decision() instanceof FailoverDecision.AwaitFence await
                 && await.remaining().compareTo(AGAIN) < 0) {
             return await.remaining().plusMillis(1);
         }
-        boolean promoting =
-                decision() instanceof Promote && obstacle.isEmpty() || decision().reason() == Reason.AWAITING_LOCAL_PRIMARY;
+        boolean promoting = decision() instanceof Promote && obstacle.isEmpty()
+                || decision().reason() == Reason.AWAITING_LOCAL_PRIMARY;
         if (promoting || awaitsAnother()) {
             return SOON;
         }
-        if (inLine || decision().settled() && obstacle.isEmpty()) {
-            return crowd.stretched(AT_REST);
-        }
-        return decision() instanceof FailoverDecision.Hold && obstacle.isEmpty() ? AT_REST : AGAIN;
+        boolean idle = decision().settled() || decision() instanceof FailoverDecision.Hold;
+        return idle && obstacle.isEmpty() ? AT_REST : AGAIN;
     }
 }

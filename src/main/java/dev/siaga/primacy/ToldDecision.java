@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Reason;
 import java.util.Optional;
 
 /** What makes a decision news for humans. Its message is left out: that may count seconds. */

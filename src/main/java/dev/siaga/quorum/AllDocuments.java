@@ -7,7 +7,6 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
 import dev.siaga.adapter.etcd.Revision;
-import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.OperatorClock;
 import java.time.Duration;
@@ -49,11 +48,11 @@ final class AllDocuments {
     }
 
     /** Brings them up to date. Answers which estates have others than before, by their prefixes. */
-    QuorumAnswer<Set<String>> read(Crowd crowd) {
+    QuorumAnswer<Set<String>> read() {
         if (at.isEmpty()) {
             // After a silence all is busy, and the answer is the longest there is. Who gives it up too soon asks again
             // and again, and leaves no time for permits.
-            return whole(etcd.longRange(EstateKey.ROOT, crowd.stretched(PATIENCE)));
+            return whole(etcd.longRange(EstateKey.ROOT, PATIENCE.multipliedBy(3)));
         }
         Optional<Revision> last = at.filter(_ -> clock.nanoTime() - wholeAt < KNOWN_FOR.toNanos());
         at = Optional.empty();

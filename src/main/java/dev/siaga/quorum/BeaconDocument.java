@@ -6,8 +6,8 @@ import static dev.siaga.quorum.Numbers.optional;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.siaga.estate.QuorumSight;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.Quantiles;
 import dev.siaga.rules.traffic.Room;
@@ -21,13 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A {@link Beacon} with what else a city tells, as JSON at the quorum. */
+/** A {@link Heartbeat} with what else a city tells, as JSON at the quorum. */
 @RegisterForReflection
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record BeaconDocument(
         String city,
-        Beacon.Role role,
+        Heartbeat.Role role,
         int members,
         int healthy,
         String systemIdentifier,
@@ -40,7 +40,7 @@ record BeaconDocument(
         String highestHolder,
         String unsound,
         String crowded,
-        Beacon.Services services,
+        Heartbeat.Services services,
         boolean balked,
         boolean unsteady,
         long lookedAt,
@@ -49,8 +49,8 @@ record BeaconDocument(
         WatchDocument watch,
         String leader,
         SealDocument seal) {
-    Beacon parse() {
-        return new Beacon(
+    Heartbeat parse() {
+        return new Heartbeat(
                 new City(city),
                 Objects.requireNonNull(role, "role"),
                 members,
@@ -63,9 +63,9 @@ record BeaconDocument(
                 fencedEpoch,
                 highestEpoch,
                 Optional.ofNullable(unsound),
-                new Beacon.Standing(
+                new Heartbeat.Standing(
                         Optional.ofNullable(crowded),
-                        Optional.ofNullable(services).orElse(Beacon.Services.UNKNOWN),
+                        Optional.ofNullable(services).orElse(Heartbeat.Services.UNKNOWN),
                         watched().weaknesses(),
                         balked,
                         unsteady),
@@ -74,7 +74,7 @@ record BeaconDocument(
                 Optional.ofNullable(seal).map(SealDocument::parse));
     }
 
-    static BeaconDocument of(Beacon b, QuorumSight.Reported sight, CityTraffic traffic, CityFindings findings) {
+    static BeaconDocument of(Heartbeat b, QuorumSight.Reported sight, CityTraffic traffic, CityFindings findings) {
         return new BeaconDocument(
                 b.city().name(),
                 b.role(),
@@ -88,17 +88,17 @@ record BeaconDocument(
                 b.fencedEpoch(),
                 b.highestEpoch(),
                 b.highestHolder().map(City::name).orElse(null),
-                b.unsound().orElse(null),
+                b.ineligibleReason().orElse(null),
                 b.standing().crowded().orElse(null),
                 b.standing().services(),
-                b.standing().balked(),
+                b.standing().failedAsPrimary(),
                 b.standing().unsteady(),
                 sight.lookedAt(),
                 sight.setBack(),
                 TrafficDocument.of(traffic),
                 WatchDocument.of(findings, b.standing().degraded()),
                 b.leader().orElse(null),
-                b.seal().map(SealDocument::of).orElse(null));
+                b.receiverStopped().map(SealDocument::of).orElse(null));
     }
 
     QuorumSight.Reported sight() {

@@ -2,8 +2,8 @@ package dev.siaga.quorum;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.siaga.rules.failover.Divergence;
-import dev.siaga.rules.failover.Loss;
+import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.Loss;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.siaga.quorum;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.siaga.rules.failover.Divergence;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.words.City;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Duration;
@@ -67,7 +67,7 @@ record MoveDocument(
                 lostRows);
     }
 
-    MoveDocument listed(Move.Transactions lost) {
+    MoveDocument listed(PrimaryChange.Transactions lost) {
         return new MoveDocument(
                 epoch,
                 from,
@@ -109,11 +109,11 @@ record MoveDocument(
     }
 
     /** A move says at least who took over, why and when; a finished one says how long it took, too. */
-    Move parse() {
+    PrimaryChange parse() {
         if (completedAt != null) {
             Objects.requireNonNull(rtoSeconds, "rtoSeconds");
         }
-        return new Move(
+        return new PrimaryChange(
                 epoch,
                 Optional.ofNullable(from).map(City::new),
                 new City(to),
@@ -125,7 +125,7 @@ record MoveDocument(
                 toldByOldPrimary(),
                 instant(divergedUntil),
                 Optional.ofNullable(lostTransactions)
-                        .map(count -> new Move.Transactions(count, Objects.requireNonNullElse(lostRows, ""))));
+                        .map(count -> new PrimaryChange.Transactions(count, Objects.requireNonNullElse(lostRows, ""))));
     }
 
     private static Optional<Instant> instant(String text) {

@@ -10,14 +10,14 @@ import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
-import dev.siaga.rules.failover.Divergence;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.watch.Lag;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
@@ -38,13 +38,13 @@ public class Moves {
 
     /** What the winner of an epoch writes in the step that wins it. */
     public static Operation.Put opening(EstateRuntime estate, QuorumReading seen, long epoch, String reason) {
-        Evidence evidence = estate.evidence();
+        Observation observation = estate.evidence();
         // A holder that was alive to give primacy up says for how long its users had been without a primary by then.
         Instant lastSign = estate.clock()
                 .now()
                 .minus(estate.sight().holderSilentFor())
                 .minus(seen.epoch().map(EpochRecord::down).orElse(Duration.ZERO));
-        Lsn mine = evidence.designated().map(Member.Running::position).orElse(Lsn.ZERO);
+        Lsn mine = observation.designated().map(Member.Running::position).orElse(Lsn.ZERO);
         Loss loss = loss(estate, seen, mine, reason);
         MoveDocument move = new MoveDocument(
                 epoch,
@@ -58,7 +58,8 @@ public class Moves {
                 null,
                 null,
                 loss instanceof Loss.Known(long bytes) ? (Long) bytes : null,
-                evidence.designated()
+                observation
+                        .designated()
                         .flatMap(Member.Running::lastCommit)
                         .map(Instant::toString)
                         .orElse(null),
@@ -77,7 +78,7 @@ public class Moves {
     private static City from(City self, City recorded, QuorumReading seen, long epoch, String reason) {
         boolean follows = reason.equals(Reason.QUORUM_WIPED.word())
                 && Optional.ofNullable(seen.beacons().get(recorded))
-                        .filter(beacon -> beacon.permitEpoch() >= epoch - 1)
+                        .filter(heartbeat -> heartbeat.permitEpoch() >= epoch - 1)
                         .isPresent();
         return follows ? self : recorded;
     }
@@ -113,7 +114,7 @@ public class Moves {
      * for it. Only the holder may: a city that has lost the epoch since it looked would call others to a primary that is none.
      */
     public boolean complete(EstateRuntime estate, long epoch) {
-        Optional<Move> open = estate.reading().moves().stream()
+        Optional<PrimaryChange> open = estate.reading().moves().stream()
                 .filter(m -> m.epoch() == epoch && m.completedAt().isEmpty())
                 .findFirst();
         Optional<Sessions.Proof> session =
@@ -165,7 +166,7 @@ public class Moves {
     }
 
     /** Notes the transactions that only this city had committed when it lost primacy to that epoch. */
-    public void listed(EstateRuntime estate, long epoch, Move.Transactions lost) {
+    public void listed(EstateRuntime estate, long epoch, PrimaryChange.Transactions lost) {
         stored(estate, epoch)
                 .ifPresent(at -> etcd.applied(
                         Txn.when(at.unchanged(estate.key()))
@@ -178,7 +179,7 @@ public class Moves {
         long last = estate.permit().lastKnown().epoch();
         return estate.reading().moves().stream()
                 .filter(move -> move.epoch() > last && move.from().equals(Optional.of(estate.self())))
-                .mapToLong(Move::epoch)
+                .mapToLong(PrimaryChange::epoch)
                 .min()
                 .orElse(holder);
     }

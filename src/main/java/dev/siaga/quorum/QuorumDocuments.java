@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lineage;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.words.City;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Duration;
@@ -69,7 +69,7 @@ public final class QuorumDocuments {
                     Optional.ofNullable(handover).map(HandoverDocument::parse),
                     Instant.parse(since),
                     retired,
-                    new Lineage(
+                    new TimelineHistory(
                             Optional.ofNullable(lineage).orElse(List.of()).stream()
                                     .map(BranchDocument::parse)
                                     .toList(),
@@ -78,7 +78,7 @@ public final class QuorumDocuments {
                                     .toList()),
                     Duration.ofMillis(downMillis == null ? 0 : downMillis),
                     shortReigns == null ? 0 : (int) atLeast(0, "shortReigns", shortReigns),
-                    receipts == null ? Receipts.NONE : receipts.parse());
+                    receipts == null ? SyncStandbySet.NONE : receipts.parse());
         }
 
         static EpochDocument of(EpochRecord r) {
@@ -94,11 +94,11 @@ public final class QuorumDocuments {
                     r.handover().map(HandoverDocument::of).orElse(null),
                     r.since().toString(),
                     r.retired(),
-                    r.lineage().branches().stream().map(BranchDocument::of).toList(),
-                    r.lineage().wins().stream().map(WinDocument::of).toList(),
+                    r.timelines().branches().stream().map(BranchDocument::of).toList(),
+                    r.timelines().wins().stream().map(WinDocument::of).toList(),
                     r.down().isZero() ? null : r.down().toMillis(),
-                    r.shortReigns() == 0 ? null : r.shortReigns(),
-                    ReceiptsDocument.of(r.receipts()));
+                    r.shortTerms() == 0 ? null : r.shortTerms(),
+                    ReceiptsDocument.of(r.syncStandbys()));
         }
     }
 
@@ -106,8 +106,8 @@ public final class QuorumDocuments {
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record BranchDocument(long timeline, Long parent, long begunAt, long epoch, boolean handed) {
-        Lineage.Branch parse() {
-            return new Lineage.Branch(
+        TimelineHistory.Branch parse() {
+            return new TimelineHistory.Branch(
                     atLeastOne("timeline", timeline),
                     parent == null ? timeline - 1 : parent,
                     new Lsn(begunAt),
@@ -115,7 +115,7 @@ public final class QuorumDocuments {
                     handed);
         }
 
-        static BranchDocument of(Lineage.Branch b) {
+        static BranchDocument of(TimelineHistory.Branch b) {
             return new BranchDocument(b.timeline(), b.parent(), b.begunAt().bytes(), b.epoch(), b.handed());
         }
     }
@@ -124,8 +124,8 @@ public final class QuorumDocuments {
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record WinDocument(long epoch, String by, long timeline, long at, boolean handed, String turned) {
-        Lineage.Win parse() {
-            return new Lineage.Win(
+        TimelineHistory.Win parse() {
+            return new TimelineHistory.Win(
                     atLeastOne("epoch", epoch),
                     Optional.ofNullable(by).map(City::new),
                     atLeast(0, "timeline", timeline),
@@ -134,7 +134,7 @@ public final class QuorumDocuments {
                     Optional.ofNullable(turned).map(City::new));
         }
 
-        static WinDocument of(Lineage.Win w) {
+        static WinDocument of(TimelineHistory.Win w) {
             return new WinDocument(
                     w.epoch(),
                     w.by().map(City::name).orElse(null),
@@ -184,7 +184,7 @@ public final class QuorumDocuments {
     }
 
     /** Empty for a text that isn't the document of a move. */
-    public static Optional<Move> move(String text) {
+    public static Optional<PrimaryChange> move(String text) {
         try {
             return read(text, MoveDocument.class).map(MoveDocument::parse);
         } catch (RuntimeException e) {

@@ -6,10 +6,10 @@ import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.QuorumSight;
 import dev.siaga.quorum.QuorumDocuments.EpochDocument;
 import dev.siaga.quorum.QuorumDocuments.HolderDocument;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.City;
@@ -33,12 +33,12 @@ public final class QuorumParser {
             new Memory<>(text -> parsed(text, HolderDocument.class, HolderDocument::parse));
     private final Memory<EpochRecord> epochs = new Memory<>(QuorumParser::epoch);
     private final Memory<Told> cities = new Memory<>(QuorumParser::told);
-    private final Memory<Move> moves = new Memory<>(QuorumDocuments::move);
+    private final Memory<PrimaryChange> moves = new Memory<>(QuorumDocuments::move);
     private List<KeyValue> lastPairs = List.of();
     private QuorumReading lastReading = QuorumReading.EMPTY;
 
     /** All that one city tells. */
-    private record Told(Beacon beacon, CityTraffic traffic, CityFindings findings, QuorumSight.Reported sight) {}
+    private record Told(Heartbeat beacon, CityTraffic traffic, CityFindings findings, QuorumSight.Reported sight) {}
 
     public QuorumParser(EstateKey estate) {
         this.prefix = estate.prefix();
@@ -71,10 +71,10 @@ public final class QuorumParser {
         boolean saidSetBack = false;
         long contradicted = 0;
         long epochCreated = 0;
-        Map<City, Beacon> beacons = new HashMap<>();
+        Map<City, Heartbeat> heartbeats = new HashMap<>();
         Map<City, CityTraffic> traffic = new HashMap<>();
         Map<City, CityFindings> findings = new HashMap<>();
-        TreeMap<Long, Move> byEpoch = new TreeMap<>();
+        TreeMap<Long, PrimaryChange> byEpoch = new TreeMap<>();
         for (KeyValue pair : pairs) {
             if (!pair.key().startsWith(prefix)) {
                 continue;
@@ -94,7 +94,7 @@ public final class QuorumParser {
                         .filter(told -> name.equals("cities/" + told.beacon().city()));
                 if (said.isPresent()) {
                     City city = said.get().beacon().city();
-                    beacons.put(city, said.get().beacon());
+                    heartbeats.put(city, said.get().beacon());
                     traffic.put(city, said.get().traffic());
                     findings.put(city, said.get().findings());
                     saidSetBack |= said.get().sight().setBack();
@@ -113,13 +113,13 @@ public final class QuorumParser {
             }
         }
         epoch.ifPresent(last -> byEpoch.tailMap(last.epoch() + AHEAD, false).clear());
-        List<Move> history = List.copyOf(byEpoch.values());
-        List<Move> latest = history.subList(Math.max(0, history.size() - EstateParts.MOVES), history.size());
+        List<PrimaryChange> history = List.copyOf(byEpoch.values());
+        List<PrimaryChange> latest = history.subList(Math.max(0, history.size() - EstateParts.MOVES), history.size());
         return new QuorumReading(
                 holder,
                 epoch,
                 epochRevision,
-                beacons,
+                heartbeats,
                 oldest(spoken, holder),
                 epoch.isPresent() && (saidSetBack || contradicted > epochCreated),
                 traffic,
@@ -148,8 +148,8 @@ public final class QuorumParser {
     private static Optional<Told> told(String text) {
         return QuorumDocuments.read(text, BeaconDocument.class)
                 .flatMap(document -> meant(document, BeaconDocument::parse)
-                        .map(beacon -> new Told(
-                                beacon,
+                        .map(heartbeat -> new Told(
+                                heartbeat,
                                 meant(document, BeaconDocument::parseTraffic).orElse(CityTraffic.UNKNOWN),
                                 meant(document, BeaconDocument::parseFindings).orElse(CityFindings.NONE),
                                 document.sight())));

@@ -9,7 +9,6 @@ import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.operator.Turnstile;
 import dev.siaga.rules.words.Shorter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Inject;
@@ -54,7 +53,6 @@ public class QuorumReader {
     private final Lock readingAll = new ReentrantLock(true);
 
     private final AtomicLong readsBegun = new AtomicLong();
-    private final Turnstile alone = new Turnstile(16, Duration.ofSeconds(1));
     /** Whether one request has read all estates last time. */
     private volatile boolean heardTogether;
 
@@ -157,7 +155,7 @@ public class QuorumReader {
     private boolean readTogether(List<EstateRuntime> all) {
         long asked = clock.nanoTime();
         all.forEach(estate -> estate.sight().asked(asked));
-        switch (documents.read(estates.crowd())) {
+        switch (documents.read()) {
             case QuorumAnswer.Answered<Set<String>>(Set<String> changed, Revision revision) -> {
                 readings.keySet().removeIf(estate -> changed.contains(estate.prefix()));
                 all.forEach(estate -> estate.quorumSaid(
@@ -213,17 +211,14 @@ public class QuorumReader {
 
     /**
      * The same for a renewal that went by an old reading. That happens to all estates together, when another replica
-     * renews too or the quorum was slow. So many share one request, unless the quorum answers and that request fails.
+     * renews too or the quorum was slow. So they share the next read of all estates, if one request serves all.
      */
     public void catchUp(EstateRuntime estate) {
-        boolean many = estates.crowd().many();
-        boolean answers = estate.sight().tookWriteSince(clock.nanoTime() - PATIENCE.toNanos());
-        if (many && (heardTogether || !answers)) {
+        if (heardTogether) {
             long before = readsBegun.get();
             readAllUnless(() -> readsBegun.get() != before);
-        }
-        if (!many || answers && !heardTogether) {
-            alone.run(() -> refresh(estate));
+        } else {
+            refresh(estate);
         }
     }
 

@@ -3,13 +3,13 @@ package dev.siaga.quorum;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lineage;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Receipts;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.TimelineHistory;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,11 +20,11 @@ public final class QuorumWrites {
     private QuorumWrites() {}
 
     /** Hangs on the session, so that a city that falls silent has no beacon. */
-    public static Operation.Put beacon(EstateRuntime estate, Beacon beacon, Sessions.Proof session) {
+    public static Operation.Put beacon(EstateRuntime estate, Heartbeat heartbeat, Sessions.Proof session) {
         return new Operation.Put(
-                estate.key().beaconKey(beacon.city().name()),
+                estate.key().beaconKey(heartbeat.city().name()),
                 QuorumDocuments.write(BeaconDocument.of(
-                        beacon, estate.sight().reported(), estate.affairs().traffic(), estate.findings())),
+                        heartbeat, estate.sight().reported(), estate.affairs().traffic(), estate.findings())),
                 session.lease());
     }
 
@@ -44,7 +44,7 @@ public final class QuorumWrites {
         long timeline = designated.map(Member.Running::timeline).orElse(0L);
         Optional<EpochRecord> last = estate.reading().epoch().map(l -> adopted ? l.retire() : l);
         Optional<EpochRecord.Handover> move = last.flatMap(l -> l.passed(estate.self()));
-        Lineage.Win win = new Lineage.Win(
+        TimelineHistory.Win win = new TimelineHistory.Win(
                 epoch,
                 Optional.of(estate.self()),
                 timeline,
@@ -76,35 +76,35 @@ public final class QuorumWrites {
     private static int shortReigns(EpochRecord last, boolean handed, EstateRuntime estate) {
         Instant now = estate.clock().now();
         Timing timing = estate.estate().timing();
-        return handed ? last.shortReignsHandedAt(now, timing) : last.shortReignsAt(now, timing);
+        return handed ? last.shortTermsHandedAt(now, timing) : last.shortTermsAt(now, timing);
     }
 
     /**
      * Where commits wait for other cities, only the member that this city was chosen for may be primary. Elsewhere it is so until there is a primary, if nobody leads yet.
      */
-    private static Receipts receipts(EstateRuntime estate, Optional<EpochRecord> last) {
+    private static SyncStandbySet receipts(EstateRuntime estate, Optional<EpochRecord> last) {
         boolean waits = estate.estate().commits().synchronous();
         return estate.evidence()
                 .leader(estate.ledBefore())
                 .filter(member -> waits || estate.evidence().leaderless())
                 .map(member -> last.filter(_ -> waits)
-                        .map(EpochRecord::receipts)
-                        .orElse(Receipts.NONE)
+                        .map(EpochRecord::syncStandbys)
+                        .orElse(SyncStandbySet.NONE)
                         .wonBy(estate.self(), member))
-                .orElse(Receipts.NONE);
+                .orElse(SyncStandbySet.NONE);
     }
 
     /**
      * An estate that is adopted begins anew, unless the same city goes on with the same database: its standbys would take
      * the timeline that they have for a fork. Epochs that the quorum doesn't know of were forgotten: so is whose log they went on with.
      */
-    private static Lineage lineage(Optional<EpochRecord> last, long epoch, City winner, String system) {
+    private static TimelineHistory lineage(Optional<EpochRecord> last, long epoch, City winner, String system) {
         if (last.map(EpochRecord::epoch).orElse(0L) < epoch - 1) {
-            return Lineage.forgotten(epoch - 1);
+            return TimelineHistory.forgotten(epoch - 1);
         }
         return last.filter(l -> l.leadsTo(epoch)
                         || l.city().equals(winner) && l.systemIdentifier().equals(system))
-                .map(EpochRecord::lineage)
-                .orElse(Lineage.UNKNOWN);
+                .map(EpochRecord::timelines)
+                .orElse(TimelineHistory.UNKNOWN);
     }
 }

@@ -2,7 +2,7 @@ package dev.siaga.quorum;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.failover.model.SyncStandbySet;
 import dev.siaga.rules.words.City;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.Map;
@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** {@link Receipts} as a part of the epoch's document; an operator that doesn't know it leaves it out, and then only the fence counts. */
+/** {@link SyncStandbySet} as a part of the epoch's document; an operator that doesn't know it leaves it out, and then only the fence counts. */
 @RegisterForReflection
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ReceiptsDocument(
         boolean waits, Map<String, Set<String>> members, int suspicions, boolean suspected, String notWaiting) {
-    Receipts parse() {
-        return new Receipts(
+    SyncStandbySet parse() {
+        return new SyncStandbySet(
                 waits,
                 Optional.ofNullable(members).orElse(Map.of()).entrySet().stream()
                         .collect(Collectors.toMap(e -> new City(e.getKey()), e -> Set.copyOf(e.getValue()))),
@@ -29,17 +29,17 @@ record ReceiptsDocument(
     }
 
     /** Null where commits wait for nobody, as in every estate of an earlier version. */
-    static ReceiptsDocument of(Receipts receipts) {
-        if (receipts.equals(Receipts.NONE)) {
+    static ReceiptsDocument of(SyncStandbySet syncStandbys) {
+        if (syncStandbys.equals(SyncStandbySet.NONE)) {
             return null;
         }
         Map<String, Set<String>> byName = new TreeMap<>();
-        receipts.members().forEach((city, members) -> byName.put(city.name(), new TreeSet<>(members)));
+        syncStandbys.members().forEach((city, members) -> byName.put(city.name(), new TreeSet<>(members)));
         return new ReceiptsDocument(
-                receipts.waits(),
+                syncStandbys.waits(),
                 byName,
-                receipts.suspicions(),
-                receipts.suspected(),
-                receipts.notWaiting().orElse(null));
+                syncStandbys.suspicions(),
+                syncStandbys.suspected(),
+                syncStandbys.notWaiting().orElse(null));
     }
 }

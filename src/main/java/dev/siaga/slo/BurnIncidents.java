@@ -3,7 +3,7 @@ package dev.siaga.slo;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.incident.desk.CauseReporter;
-import dev.siaga.rules.failover.Speaker;
+import dev.siaga.rules.failover.report.Coordinator;
 import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.slo.Alarm;
@@ -63,7 +63,7 @@ class BurnIncidents implements BurnAlarm {
         }
         String uid = slo.getMetadata().getUid();
         estates.withCity(slo.getMetadata().getNamespace(), city)
-                .flatMap(estate -> Speaker.of(
+                .flatMap(estate -> Coordinator.of(
                         estate.estate(), estate.snapshot(Instant.now()).quorum()))
                 .ifPresent(speaker -> {
                     if (speaker.equals(city)) {

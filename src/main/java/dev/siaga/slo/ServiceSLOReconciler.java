@@ -7,6 +7,7 @@ import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.SteadyReconciler;
+import dev.siaga.operator.WorkQueue;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -60,7 +61,7 @@ public class ServiceSLOReconciler extends SteadyReconciler<ServiceSLOStatus, Ser
 
     @Override
     protected UpdateControl<ServiceSLO> follow(ServiceSLO slo, Context<ServiceSLO> context) {
-        return events.turn(slo, () -> turn(slo));
+        return queued(WorkQueue.Priority.BACKGROUND, () -> events.turn(slo, () -> turn(slo)));
     }
 
     private UpdateControl<ServiceSLO> turn(ServiceSLO slo) {

@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.Origin;
 import dev.siaga.rules.traffic.Origin.Destination;
@@ -144,7 +144,7 @@ final class EstateRoom {
     /** Without a database, users go to the primary city first. */
     private static Stream<City> order(EstateRuntime estate, TrafficPlan.Neighbour city) {
         boolean dead = Optional.ofNullable(estate.reading().beacons().get(city.city()))
-                .filter(beacon -> beacon.healthy() == 0)
+                .filter(heartbeat -> heartbeat.healthy() == 0)
                 .isPresent();
         Optional<City> primary =
                 estate.reading().holder().map(Quorum.Holder::city).filter(city.nearest()::contains);

@@ -3,7 +3,7 @@ package dev.siaga.traffic;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.estate.TrafficPlan.Address;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.Lasting;
 import dev.siaga.rules.traffic.Neighbour;
@@ -142,7 +142,7 @@ public final class EstateRouting {
     private Neighbour neighbour(
             EstateRuntime estate, String service, Quorum.Reachable q, TrafficPlan.Neighbour n, Instant now) {
         CityTraffic told = estate.reading().traffic().getOrDefault(n.city(), CityTraffic.UNKNOWN);
-        boolean serves = q.beacons().containsKey(n.city())
+        boolean serves = q.heartbeats().containsKey(n.city())
                 && told.services().getOrDefault(service, Serving.NONE) != Serving.NONE;
         Lasting lasting = others.compute(
                 new Seat(service, n.city()),

@@ -15,7 +15,7 @@ class EstateSlices {
 
     EstateSlices(KubernetesClient client, HostNames names, Refusals refusals, EstateRegistry estates) {
         var api = new AtOnce(client);
-        this.slices = new Remembered<>(estate -> new Slices(api, names, refusals, estates, estate.clock()));
+        this.slices = new Remembered<>(estate -> new Slices(api, names, refusals, estate.clock()));
     }
 
     Slices of(EstateRuntime estate) {

@@ -8,8 +8,8 @@ import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Check;
 import dev.siaga.estate.TrafficPlan.Instances;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Readers;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.report.Readers;
 import dev.siaga.rules.traffic.InstanceHealth;
 import dev.siaga.rules.traffic.Lasting;
 import dev.siaga.rules.traffic.OwnHealth;
@@ -90,7 +90,7 @@ final class EstateWatch {
     /** Whether this city, through any of its replicas, has told of its services: it does so only once one has worked. */
     private static boolean saidBefore(EstateRuntime estate) {
         return Optional.ofNullable(estate.reading().beacons().get(estate.self()))
-                .filter(own -> own.standing().services() != Beacon.Services.UNKNOWN)
+                .filter(own -> own.standing().services() != Heartbeat.Services.UNKNOWN)
                 .isPresent();
     }
 

@@ -2,9 +2,9 @@ package dev.siaga.traffic;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan;
-import dev.siaga.rules.failover.Mandate;
-import dev.siaga.rules.failover.Readers;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.PrimaryClaim;
+import dev.siaga.rules.failover.report.Readers;
 import dev.siaga.rules.traffic.Door;
 import dev.siaga.rules.traffic.NameSight;
 import dev.siaga.rules.traffic.Route;
@@ -24,7 +24,7 @@ final class NameSights {
 
     static NameSight of(EstateRuntime estate, Map<String, Routed> routes, Instant now) {
         Snapshot seen = estate.snapshot(now);
-        return new NameSight(Mandate.of(seen), readers(seen, estate), services(estate, routes));
+        return new NameSight(PrimaryClaim.of(seen), readers(seen, estate), services(estate, routes));
     }
 
     /** As {@link TrafficSlices} leads readers: the city's own members, else the nearest city's, else the primary; and nowhere new while nobody writes. */

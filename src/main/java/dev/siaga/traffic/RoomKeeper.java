@@ -9,12 +9,11 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Scale;
-import dev.siaga.operator.Chores;
 import dev.siaga.operator.Declined;
 import dev.siaga.operator.Lead;
 import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
-import dev.siaga.operator.Turnstile;
+import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.traffic.Room;
 import dev.siaga.rules.traffic.RoomSight;
 import dev.siaga.rules.watch.Finding;
@@ -63,7 +62,6 @@ public class RoomKeeper {
     private final Loops loops;
 
     private final Map<EstateKey, Kept> kept = new ConcurrentHashMap<>();
-    private final Chores<EstateKey> turns = new Chores<>(Turnstile.patient());
 
     RoomKeeper(
             EstateRegistry estates,
@@ -96,7 +94,8 @@ public class RoomKeeper {
     private void look() {
         Stream.concat(estates.policies().stream().map(EstateKey::of), kept.keySet().stream())
                 .distinct()
-                .forEach(key -> turns.begin(key, () -> turn(key)));
+                .forEach(key ->
+                        WorkQueue.SHARED.submitIfIdle(WorkQueue.Priority.BACKGROUND, this, key, () -> turn(key)));
     }
 
     private void turn(EstateKey key) {

@@ -7,11 +7,10 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.TrafficPlan;
-import dev.siaga.operator.Chores;
 import dev.siaga.operator.Lead;
 import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
-import dev.siaga.operator.Turnstile;
+import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.traffic.Route;
 import dev.siaga.rules.traffic.RouteState;
 import dev.siaga.traffic.EstateRouting.Routed;
@@ -46,7 +45,6 @@ public class ServiceRouting {
     private final Loops loops;
 
     private final Map<EstateKey, EstateRouting> routings = new ConcurrentHashMap<>();
-    private final Chores<EstateKey> turns = new Chores<>(Turnstile.brisk());
 
     ServiceRouting(
             EstateRegistry estates,
@@ -83,7 +81,8 @@ public class ServiceRouting {
         routings.keySet().stream().filter(key -> estates.find(key).isEmpty()).forEach(this::forget);
         estates.all().stream()
                 .filter(estate -> !estate.plan().services().isEmpty() || routings.containsKey(estate.key()))
-                .forEach(estate -> turns.begin(estate.key(), () -> turn(estate)));
+                .forEach(estate -> WorkQueue.SHARED.submitIfIdle(
+                        WorkQueue.Priority.FAILOVER, this, estate.key(), () -> turn(estate)));
     }
 
     private void forget(EstateKey estate) {

@@ -2,7 +2,6 @@ package dev.siaga.traffic;
 
 import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.OperatorClock;
@@ -62,12 +61,10 @@ final class Slices {
     private final FoundSlices unwritten;
     private final HostNames names;
     private final Refusals refusals;
-    private final EstateRegistry estates;
     private final OperatorClock clock;
     private final Map<String, Applied> applied = new ConcurrentHashMap<>();
 
-    Slices(AtOnce api, HostNames names, Refusals refusals, EstateRegistry estates, OperatorClock clock) {
-        this.estates = estates;
+    Slices(AtOnce api, HostNames names, Refusals refusals, OperatorClock clock) {
         this.clock = clock;
         this.written = new WrittenObjects(api);
         this.services = new EntranceServices(written);
@@ -115,7 +112,7 @@ final class Slices {
     /** Where a Service leads now. */
     List<Address> targets(Entrance entrance) {
         Applied before = applied.get(entrance.key());
-        return before != null ? before.targets() : unwritten.targets(entrance, trusted());
+        return before != null ? before.targets() : unwritten.targets(entrance, REPAIR_EVERY);
     }
 
     private boolean stands(Entrance entrance, Applied before) {
@@ -130,12 +127,7 @@ final class Slices {
     }
 
     private boolean fresh(Applied before) {
-        return clock.nanoTime() - before.at() < trusted().toNanos();
-    }
-
-    /** For how long what was written or read counts without another look. */
-    private Duration trusted() {
-        return estates.crowd().stretched(REPAIR_EVERY);
+        return clock.nanoTime() - before.at() < REPAIR_EVERY.toNanos();
     }
 
     /** Takes addresses out, whoever put them in. For those that this replica wrote, no look comes first. */
@@ -147,7 +139,7 @@ final class Slices {
         List<Address> before = Optional.ofNullable(applied.get(entrance.key()))
                 .filter(last -> fresh(last) || last.targets().stream().anyMatch(which))
                 .map(Applied::targets)
-                .orElseGet(() -> unwritten.targets(entrance, trusted()));
+                .orElseGet(() -> unwritten.targets(entrance, REPAIR_EVERY));
         List<Address> kept = before.stream().filter(which.negate()).toList();
         if (!kept.equals(before)) {
             refusals.guard(whose, entrance.slice(), () -> write(entrance, kept));

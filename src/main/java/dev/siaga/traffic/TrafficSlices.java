@@ -1,20 +1,20 @@
 package dev.siaga.traffic;
 
-import dev.siaga.city.PatroniMembers;
+import dev.siaga.engine.Engine;
 import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.Remembered;
 import dev.siaga.estate.TrafficPlan.Address;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.NextPrimary;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Readers;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Writers;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.NextPrimary;
+import dev.siaga.rules.failover.report.Readers;
+import dev.siaga.rules.failover.report.Writers;
 import dev.siaga.rules.words.City;
 import dev.siaga.traffic.Slices.Entrance;
 import jakarta.inject.Singleton;
@@ -37,13 +37,13 @@ public class TrafficSlices {
     private final EstateSlices slices;
     private final Remembered<ReaderSlices> readers;
     private final HostNames names;
-    private final PatroniMembers members;
+    private final Engine engine;
 
-    TrafficSlices(EstateSlices slices, HostNames names, PatroniMembers members) {
+    TrafficSlices(EstateSlices slices, HostNames names, Engine engine) {
         this.slices = slices;
         this.readers = new Remembered<>(estate -> new ReaderSlices(slices.of(estate)));
         this.names = names;
-        this.members = members;
+        this.engine = engine;
     }
 
     /** Makes the slices follow the estate as this city sees it. Answers the city that writers are led to, if any is known to write. */
@@ -60,7 +60,7 @@ public class TrafficSlices {
             return Optional.empty();
         }
         boolean lost = Writers.refused(seen);
-        Evidence own = estate.evidence(); // the primary that is judged must be the one that gets the writers
+        Observation own = estate.evidence(); // the primary that is judged must be the one that gets the writers
         Optional<City> writing = lost ? Optional.empty() : writing(estate, own);
         List<Address> writer = writing.map(city -> writer(estate, own, city)).orElse(List.of());
         boolean led = leadWriters(estate, writer, lost);
@@ -100,7 +100,7 @@ public class TrafficSlices {
     }
 
     private Predicate<Address> left(EstateRuntime estate) {
-        return address -> members.pods(estate.local())
+        return address -> engine.pods(estate.local())
                 .filter(pods -> PodAddresses.left(address, pods))
                 .isPresent();
     }
@@ -114,7 +114,7 @@ public class TrafficSlices {
         return new Entrance(estate.key(), suffix, "postgresql", POSTGRESQL);
     }
 
-    private List<Address> writer(EstateRuntime estate, Evidence own, City city) {
+    private List<Address> writer(EstateRuntime estate, Observation own, City city) {
         if (city.equals(estate.self())) {
             return own.running(Member.Role.PRIMARY).stream()
                     .flatMap(primary -> at(estate, primary))
@@ -144,15 +144,17 @@ public class TrafficSlices {
 
     /** Where a member listens: nowhere once its Pod is another than the one that was seen. */
     private Stream<Address> at(EstateRuntime estate, Member.Running member) {
-        return members.pod(estate.local(), member.name()).stream()
-                .filter(pod -> members.member(estate.local(), pod)
-                        .filter(now -> now.address().getHost().equals(member.address()))
-                        .isPresent())
+        return engine.pods(estate.local()).stream()
+                .flatMap(List::stream)
+                .filter(pod -> pod.getMetadata().getName().equals(member.name()))
+                .filter(pod -> member.address()
+                        .replaceAll("[\\[\\]]", "")
+                        .equals(pod.getStatus().getPodIP()))
                 .flatMap(pod -> PodAddresses.of(pod, POSTGRESQL).stream());
     }
 
     /** The city that is known to write to the estate's database. */
-    static Optional<City> writing(EstateRuntime estate, Evidence own) {
+    static Optional<City> writing(EstateRuntime estate, Observation own) {
         QuorumReading read = estate.reading();
         return read.holder()
                 .filter(_ -> read.epoch().stream()
@@ -161,7 +163,7 @@ public class TrafficSlices {
                 .filter(city -> city.equals(estate.self())
                         ? own.running(Member.Role.PRIMARY).isPresent()
                         : Optional.ofNullable(read.beacons().get(city))
-                                .filter(b -> b.role() == Beacon.Role.PRIMARY)
+                                .filter(b -> b.role() == Heartbeat.Role.PRIMARY)
                                 .isPresent());
     }
 

@@ -11,7 +11,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.api.HostileResourcesIT",
             "dev.siaga.api.StoredObjectsIT",
             "dev.siaga.app.ApiConnectionsIT",
-            "dev.siaga.city.StorageInspectorIT",
+            "dev.siaga.patroni.StorageInspectorIT",
             "dev.siaga.operator.SameObjectIT",
             "dev.siaga.operator.StatusWriterIT",
             "dev.siaga.page.RightsIT"

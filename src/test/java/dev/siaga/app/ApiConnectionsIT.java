@@ -1,28 +1,21 @@
 package dev.siaga.app;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.DeadConnections;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.SingleCity;
-import dev.siaga.operator.ApiSockets;
-import dev.siaga.operator.ApiSockets.Silence;
-import dev.siaga.operator.Backlog;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,33 +50,13 @@ class ApiConnectionsIT {
     void connect() throws IOException {
         config = Config.fromKubeconfig(Files.readString(city.kubeconfig()));
         config.setRequestRetryBackoffLimit(0);
-        client = connections.client(config, city.client().getKubernetesSerialization(), renewing, new Backlog(), OWN);
+        client = connections.client(config, city.client().getKubernetesSerialization(), renewing, OWN);
     }
 
     @AfterEach
     void close() {
         connections.close(client);
         renewing.close();
-    }
-
-    @Test
-    void the_api_server_takes_the_cipher_that_costs_least() {
-        var used = new AtomicReference<SSLEngine>();
-        var sockets = new ApiSockets(new Silence(SOON, SOON), renewing) {
-            @Override
-            protected void prepare(SSLEngine engine) {
-                used.set(engine);
-            }
-        };
-
-        try (var own = new KubernetesClientBuilder()
-                .withConfig(config)
-                .withHttpClientFactory(sockets)
-                .build()) {
-            own.leases().inNamespace(OWN).list();
-
-            assertEquals("TLS_CHACHA20_POLY1305_SHA256", used.get().getSession().getCipherSuite());
-        }
     }
 
     /** The server's machine dies, and another one answers at its address. */

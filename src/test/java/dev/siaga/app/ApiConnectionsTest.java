@@ -1,12 +1,8 @@
 package dev.siaga.app;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.operator.Backlog;
 import dev.siaga.operator.Lead;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -17,12 +13,10 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +35,6 @@ class ApiConnectionsTest {
     private final Vertx renewing = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final Vertx others = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final ApiConnections connections = new ApiConnections(others);
-    private final Backlog backlog = new Backlog();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
     private KubernetesClient client;
 
@@ -50,7 +43,7 @@ class ApiConnectionsTest {
         Config config = new ConfigBuilder(admin.getConfiguration())
                 .withOauthToken("the-token")
                 .build();
-        client = connections.client(config, admin.getKubernetesSerialization(), renewing, backlog, OWN);
+        client = connections.client(config, admin.getKubernetesSerialization(), renewing, OWN);
     }
 
     @AfterEach
@@ -83,25 +76,6 @@ class ApiConnectionsTest {
         assertNotNull(admin.resource(permit).get());
     }
 
-    @Test
-    void a_request_that_had_to_wait_for_a_thread_shows_the_backlog() {
-        occupy(others);
-        assertFalse(backlog.take());
-        HttpClient http = client.getHttpClient();
-        var pods = http.sendAsync(
-                http.newHttpRequestBuilder()
-                        .uri(client.getMasterUrl() + "api/v1/pods")
-                        .build(),
-                String.class);
-        await().during(Duration.ofSeconds(1)).until(() -> !pods.isDone());
-
-        released.complete(true);
-        pods.join();
-
-        assertTrue(backlog.take());
-        assertFalse(backlog.take());
-    }
-
     @ParameterizedTest
     @CsvSource({
         "/apis/coordination.k8s.io/v1/namespaces/siaga-system/leases/siaga-leader, HEARTBEAT",
@@ -128,7 +102,7 @@ class ApiConnectionsTest {
                 .withProxyPassword("secret")
                 .build();
 
-        try (var behind = connections.client(proxied, admin.getKubernetesSerialization(), renewing, backlog, OWN)) {
+        try (var behind = connections.client(proxied, admin.getKubernetesSerialization(), renewing, OWN)) {
             behind.raw("/api/v1/pods");
         }
 

@@ -13,7 +13,7 @@ import dev.siaga.lab.Force;
 import dev.siaga.lab.Patience;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumDocuments.EpochDocument;
-import dev.siaga.rules.failover.EpochRecord;
+import dev.siaga.rules.failover.model.EpochRecord;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;

@@ -13,7 +13,7 @@ import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.fence.Permits;
 import dev.siaga.lab.Tools;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;

@@ -11,7 +11,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.lab.SecretRole;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;

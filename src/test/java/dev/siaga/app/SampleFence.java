@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.fence.Permits;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import java.time.Duration;
 
 /** Jakarta's permit and binding. No Patroni runs, so the test writes the permit. */

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.adapter.postgres.SettingsClient;
 import dev.siaga.adapter.wire.Guarded;
 import dev.siaga.adapter.wire.Reach;
-import dev.siaga.rules.failover.CommitSettings;
+import dev.siaga.rules.failover.model.CommitSettings;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;

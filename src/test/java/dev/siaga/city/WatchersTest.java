@@ -3,10 +3,10 @@ package dev.siaga.city;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.watch.Backups;
 import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Reason;
@@ -75,13 +75,13 @@ class WatchersTest {
     void beforeTheFirstLookNothingIsKnown() {
         assertEquals(
                 Reason.NOT_MEASURED,
-                ReportingWatcher.judge(Set.of("db-1"), new Evidence.Blind("not looked yet"))
+                ReportingWatcher.judge(Set.of("db-1"), new Observation.Missing("not looked yet"))
                         .reason());
     }
 
     private static Finding judge(Set<String> pods, Member... members) {
         return ReportingWatcher.judge(
-                pods, new Evidence.Observed(NOON, List.of(members), Optional.empty(), Duration.ZERO));
+                pods, new Observation.Observed(NOON, List.of(members), Optional.empty(), Duration.ZERO));
     }
 
     private static Member running(String name, boolean promotable) {

@@ -6,12 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.SynchronousEstate;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class WayWatcherTest {
     private static final String BANDUNGS = "10.0.2.1";
@@ -35,7 +32,6 @@ class WayWatcherTest {
 
     private final List<Duration> limits = new ArrayList<>();
     private boolean leads = true;
-    private Crowd crowd = new Crowd(1);
 
     private final WayWatcher watcher = new WayWatcher(this::ask, waiting::add, () -> leads);
 
@@ -103,9 +99,9 @@ class WayWatcherTest {
     void nobody_is_asked_again_before_he_has_answered() {
         EstateRuntime estate = SynchronousEstate.on(clock);
 
-        watcher.look(estate, crowd);
+        watcher.look(estate);
         clock.passes(Duration.ofMinutes(1));
-        watcher.look(estate, crowd);
+        watcher.look(estate);
 
         assertEquals(2, waiting.size());
     }
@@ -113,7 +109,7 @@ class WayWatcherTest {
     @Test
     void what_an_address_answers_that_a_city_no_longer_has_is_not_noted() {
         EstateRuntime estate = SynchronousEstate.on(clock);
-        watcher.look(estate, crowd);
+        watcher.look(estate);
         estate.configure(SynchronousEstate.manifests("10.9.%d.1"));
 
         waiting.forEach(Runnable::run);
@@ -121,27 +117,19 @@ class WayWatcherTest {
         assertFalse(estate.ways().answered(BANDUNG));
     }
 
-    @ParameterizedTest
-    @CsvSource({"30, 18", "31, 3"})
-    void among_many_estates_a_primary_that_stays_away_is_asked_less_until_it_answers(int estates, int questions) {
-        crowd = new Crowd(estates);
+    @Test
+    void a_primary_that_does_not_answer_is_asked_twice_a_second() {
         EstateRuntime estate = SynchronousEstate.on(clock);
         GivenEstate.hears(estate, Map.of("epoch", GivenEstate.epoch(BANDUNG, 1)));
         answer = Optional.empty();
 
         pass(estate, Duration.ofMillis(2500));
-        assertEquals(5, asked.remove(BANDUNGS), "one missed answer must not count for long");
-        pass(estate, Duration.ofSeconds(9));
-        assertEquals(questions, asked.remove(BANDUNGS));
-
-        answer = Optional.of(Duration.ofMillis(12));
-        pass(estate, Duration.ofSeconds(3));
-        assertFalse(estate.ways().staysAway(BANDUNG));
+        assertEquals(5, asked.remove(BANDUNGS));
     }
 
     private void pass(EstateRuntime estate, Duration time) {
         for (Instant end = clock.now().plus(time); clock.now().isBefore(end); clock.passes(TURN)) {
-            watcher.look(estate, crowd);
+            watcher.look(estate);
             waiting.forEach(Runnable::run);
             waiting.clear();
         }

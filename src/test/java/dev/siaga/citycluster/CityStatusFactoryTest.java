@@ -21,10 +21,9 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityReporting;
 import dev.siaga.api.v1alpha1.ServiceSLOSpec;
-import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.placement.CityPlacement;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CityStatusFactoryTest {
-    private static final Crowd ALONE = new Crowd(1);
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00.5Z");
     private static final ServiceStatuses NO_SERVICES = new ServiceStatuses(List.of());
 
@@ -127,8 +125,8 @@ class CityStatusFactoryTest {
         assertFalse(worthWriting(bandung, "STANDBY", NOON.plusSeconds(29)));
         assertTrue(worthWriting(bandung, "STANDBY", NOON.plusSeconds(30)));
         assertTrue(worthWriting(bandung, "PRIMARY", NOON.plusSeconds(1)));
-        assertTrue(CityStatusFactory.worthWriting(null, bandung.getStatus(), ALONE));
-        assertTrue(CityStatusFactory.worthWriting(bandung.getStatus(), CityStatusFactory.unlisted(bandung), ALONE));
+        assertTrue(CityStatusFactory.worthWriting(null, bandung.getStatus()));
+        assertTrue(CityStatusFactory.worthWriting(bandung.getStatus(), CityStatusFactory.unlisted(bandung)));
     }
 
     @Test
@@ -209,9 +207,9 @@ class CityStatusFactoryTest {
         bandung.setStatus(status(bandung, NOON, "Fresh", "of 01:00"));
 
         assertFalse(CityStatusFactory.worthWriting(
-                bandung.getStatus(), status(bandung, NOON.plusSeconds(9), "Fresh", "of 02:00"), ALONE));
+                bandung.getStatus(), status(bandung, NOON.plusSeconds(9), "Fresh", "of 02:00")));
         assertTrue(CityStatusFactory.worthWriting(
-                bandung.getStatus(), status(bandung, NOON.plusSeconds(9), "Stale", "of 02:00"), ALONE));
+                bandung.getStatus(), status(bandung, NOON.plusSeconds(9), "Stale", "of 02:00")));
     }
 
     private static CityClusterStatus status(CityCluster city, Instant now, String reason, String message) {
@@ -272,8 +270,7 @@ class CityStatusFactoryTest {
         return CityStatusFactory.worthWriting(
                 before.getStatus(),
                 CityStatusFactory.of(
-                        before, BANDUNG, heard(bandungAs(role, 90)), CityPlacement.Report.NONE, NO_SERVICES, now),
-                ALONE);
+                        before, BANDUNG, heard(bandungAs(role, 90)), CityPlacement.Report.NONE, NO_SERVICES, now));
     }
 
     private static CityClusterStatus of(City name, EstateRuntime estate, Instant now) {

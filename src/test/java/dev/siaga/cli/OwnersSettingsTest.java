@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.adapter.wire.WrittenYaml;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

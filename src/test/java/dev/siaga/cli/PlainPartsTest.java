@@ -117,8 +117,7 @@ class PlainPartsTest {
     void patronisConfigurationHasPatronisDefaults() {
         assertEquals(
                 new Facts.Settings(
-                        PatroniFence.timing(
-                                Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10)),
+                        PatroniFence.timing(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10)),
                         false,
                         false,
                         false,

@@ -10,7 +10,7 @@ import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.FailoverDecision.Contend;
-import dev.siaga.rules.failover.FailoverDecision.Hold;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.Reason;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CitySightTest {
@@ -70,26 +67,6 @@ class CitySightTest {
 
         sight.decided(follows, false);
         assertFalse(sight.presses());
-    }
-
-    @Test
-    void who_waits_until_others_are_taken_up_is_looked_at_seldom_and_anew_once_it_is_its_turn() {
-        var pace = new CitySight.Pace(Duration.ofMillis(900), Duration.ZERO, Duration.ofSeconds(3));
-        sight.seen(new Evidence.Blind("a look just ended"));
-        sight.decided(new Contend(1, Reason.ADOPTED, "nobody holds primacy"), false);
-        assertFalse(sight.leavesLine(true));
-
-        clock.passes(Duration.ofSeconds(2));
-        assertFalse(sight.presses());
-        assertFalse(sight.lookDue(pace));
-
-        assertTrue(sight.leavesLine(false));
-        assertTrue(sight.lookDue(pace));
-        assertTrue(sight.awaitsCloseLook(false));
-
-        sight.lookedClosely(Optional.empty());
-        assertFalse(sight.awaitsCloseLook(false));
-        assertFalse(sight.leavesLine(false));
     }
 
     @Test

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.CommitSettings;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.CommitSettings;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,8 @@ class CommitCheckTest {
 
     private final TurnedClock clock = new TurnedClock();
     private final CommitCheck check = new CommitCheck(clock);
-    private Evidence.Awaited configured = new Evidence.Awaited(Optional.of(NAMES), true, false, Optional.empty());
+    private Observation.SyncStandbyNames configured =
+            new Observation.SyncStandbyNames(Optional.of(NAMES), true, false, Optional.empty());
     private boolean logsIn;
 
     @Test
@@ -49,8 +50,8 @@ class CommitCheckTest {
 
     @Test
     void postgresql_gets_time_to_read_new_names() {
-        Evidence.Awaited next = configured;
-        configured = Evidence.Awaited.NOBODY;
+        Observation.SyncStandbyNames next = configured;
+        configured = Observation.SyncStandbyNames.NOBODY;
         sees(ASYNCHRONOUS);
         configured = next;
 
@@ -73,7 +74,7 @@ class CommitCheckTest {
 
     @Test
     void without_a_login_the_value_in_the_dynamic_configuration_counts() {
-        configured = new Evidence.Awaited(Optional.of(NAMES), true, false, Optional.of("local"));
+        configured = new Observation.SyncStandbyNames(Optional.of(NAMES), true, false, Optional.of("local"));
 
         sees(COUNTED);
 
@@ -122,17 +123,17 @@ class CommitCheckTest {
                 true,
                 followers);
         var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
-        var settings = new Evidence.Settings(
+        var settings = new Observation.Settings(
                 timing,
                 false,
                 false,
                 Optional.empty(),
                 Duration.ZERO,
                 Optional.empty(),
-                Evidence.Writes.OPEN,
+                Observation.Writes.OPEN,
                 configured);
         check.seen(
-                new Evidence.Observed(clock.now(), List.of(primary), Optional.of(settings), Duration.ZERO),
+                new Observation.Observed(clock.now(), List.of(primary), Optional.of(settings), Duration.ZERO),
                 logsIn,
                 RELOAD);
     }

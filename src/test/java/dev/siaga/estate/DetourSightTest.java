@@ -3,11 +3,11 @@ package dev.siaga.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Detour;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.UnintendedCascade;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ class DetourSightTest {
     void itsTimeCountsOnlyWithoutABreakAndBesideAPrimary() {
         assertEquals(List.of(), look(replica("db-0"), FEEDS));
         look(PRIMARY, FEEDS);
-        assertEquals(List.of(new Detour("db-1", "far-0", BETWEEN_LOOKS, 0)), look(PRIMARY, FEEDS));
+        assertEquals(List.of(new UnintendedCascade("db-1", "far-0", BETWEEN_LOOKS, 0)), look(PRIMARY, FEEDS));
 
         assertEquals(List.of(), look(PRIMARY, replica("db-1")));
         assertEquals(Duration.ZERO, look(PRIMARY, FEEDS).getFirst().time());
@@ -41,7 +41,7 @@ class DetourSightTest {
         assertEquals(List.of(), sight.detours(), "no second order goes by the same look");
         look(replica("db-0"), FEEDS);
 
-        assertEquals(List.of(new Detour("db-1", "far-0", Duration.ZERO, 1)), look(PRIMARY, FEEDS));
+        assertEquals(List.of(new UnintendedCascade("db-1", "far-0", Duration.ZERO, 1)), look(PRIMARY, FEEDS));
         assertEquals(
                 0,
                 look(running("db-0", Member.Role.PRIMARY, 2), FEEDS).getFirst().restarts());
@@ -58,13 +58,13 @@ class DetourSightTest {
     @ValueSource(strings = {"db-0", "db-1", "db-2"})
     void aMemberOfAnotherCityMayHaveTheNameOfOneHere(String name) {
         assertEquals(
-                List.of(new Detour("db-1", name, Duration.ZERO, 0)),
+                List.of(new UnintendedCascade("db-1", name, Duration.ZERO, 0)),
                 look(PRIMARY, replica("db-1", name), replica("db-2")));
     }
 
-    private List<Detour> look(Member... members) {
+    private List<UnintendedCascade> look(Member... members) {
         clock.passes(BETWEEN_LOOKS);
-        sight.seen(new Evidence.Observed(clock.now(), List.of(members), Optional.empty(), Duration.ZERO));
+        sight.seen(new Observation.Observed(clock.now(), List.of(members), Optional.empty(), Duration.ZERO));
         return sight.detours();
     }
 

@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateMapping.Mapped;
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.List;

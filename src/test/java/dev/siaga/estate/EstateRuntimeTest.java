@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.LastPrimary;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -244,33 +244,34 @@ class EstateRuntimeTest {
     @Test
     void nothingIsMadeOfWhatIsSeenBeforeThePermitWasRead() {
         EstateRuntime jakarta = GivenEstate.at(clock);
-        jakarta.observed(new Evidence.Observed(NOON, List.of(new Member.Empty("a")), Optional.empty(), Duration.ZERO));
+        jakarta.observed(
+                new Observation.Observed(NOON, List.of(new Member.Empty("a")), Optional.empty(), Duration.ZERO));
         assertEquals(
-                new Evidence.Blind("this city's permit has not been read yet"),
-                jakarta.snapshot(NOON).evidence());
+                new Observation.Missing("this city's permit has not been read yet"),
+                jakarta.snapshot(NOON).observation());
 
         jakarta.permitLearned(new Permit.Primary(4, NOON));
 
         assertEquals(
                 List.of(new Member.Empty("a")),
-                jakarta.snapshot(NOON).evidence().members());
+                jakarta.snapshot(NOON).observation().members());
     }
 
     @Test
     void anOperatorThatSleptLooksAgainBeforeItDecides() {
         EstateRuntime jakarta = GivenEstate.at(clock);
         jakarta.permitLearned(new Permit.Absent());
-        var seen = new Evidence.Observed(NOON, List.of(new Member.Empty("a")), Optional.empty(), Duration.ZERO);
+        var seen = new Observation.Observed(NOON, List.of(new Member.Empty("a")), Optional.empty(), Duration.ZERO);
         jakarta.observed(seen);
-        assertEquals(seen, jakarta.snapshot(NOON).evidence());
+        assertEquals(seen, jakarta.snapshot(NOON).observation());
 
         seconds += 600;
         assertEquals(
-                new Evidence.Blind("the last look is 600 s old"),
-                jakarta.snapshot(clock.now()).evidence());
+                new Observation.Missing("the last look is 600 s old"),
+                jakarta.snapshot(clock.now()).observation());
 
         jakarta.observed(seen);
-        assertEquals(seen, jakarta.snapshot(clock.now()).evidence());
+        assertEquals(seen, jakarta.snapshot(clock.now()).observation());
     }
 
     @Test
@@ -301,10 +302,10 @@ class EstateRuntimeTest {
         jakarta.permitSeen(new Permit.Primary(4, NOON));
         jakarta.observed(look(false));
         jakarta.lastReign().gaveUp(4);
-        assertTrue(jakarta.report(clock.now()).standing().balked());
+        assertTrue(jakarta.report(clock.now()).standing().failedAsPrimary());
 
         jakarta.permitSeen(new Permit.Standby(5));
-        assertFalse(jakarta.report(clock.now()).standing().balked());
+        assertFalse(jakarta.report(clock.now()).standing().failedAsPrimary());
     }
 
     @Test
@@ -347,14 +348,14 @@ class EstateRuntimeTest {
     void aLookFromBeforeTheNewEpochSaysNothingOfHowLongThePrimaryHasBeenMissingUnderIt() {
         EstateRuntime jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON));
-        jakarta.observed(
-                new Evidence.Observed(NOON, List.of(new Member.Gone("a")), Optional.empty(), Duration.ofSeconds(70)));
+        jakarta.observed(new Observation.Observed(
+                NOON, List.of(new Member.Gone("a")), Optional.empty(), Duration.ofSeconds(70)));
         seconds = 1;
         jakarta.permitSeen(new Permit.Primary(5, NOON.plusSeconds(6)));
         seconds = 2;
 
         var seen = assertInstanceOf(
-                Evidence.Observed.class, jakarta.snapshot(clock.now()).evidence());
+                Observation.Observed.class, jakarta.snapshot(clock.now()).observation());
         assertEquals(Duration.ofSeconds(1), seen.primaryMissingFor());
     }
 
@@ -382,10 +383,10 @@ class EstateRuntimeTest {
 
         assertEquals(
                 Optional.of("a"), jakarta.snapshot(clock.now()).lastPrimary().map(LastPrimary::member));
-        assertFalse(jakarta.report(clock.now()).standing().balked());
+        assertFalse(jakarta.report(clock.now()).standing().failedAsPrimary());
     }
 
-    private Evidence.Observed look(boolean standby, Member... members) {
+    private Observation.Observed look(boolean standby, Member... members) {
         return GivenEstate.look(clock.now(), standby, members);
     }
 }

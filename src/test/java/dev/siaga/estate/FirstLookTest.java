@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Readiness;
-import dev.siaga.rules.failover.ReadinessCourse;
-import dev.siaga.rules.failover.Soundness;
+import dev.siaga.rules.failover.fencing.FenceCheck;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.level.DebouncedAlertLevel;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.words.SiagaLevel;
 import java.time.Duration;
 import java.util.List;
@@ -101,7 +101,7 @@ class FirstLookTest {
         estate.guard().checking();
         clock.passes(Duration.ofSeconds(14));
         estate.guard().checking();
-        assertEquals(Optional.of(Soundness.UNCHECKED), estate.guard().fault());
+        assertEquals(Optional.of(FenceCheck.UNCHECKED), estate.guard().fault());
 
         clock.passes(Duration.ofSeconds(1));
         assertTrue(estate.guard().fault().orElseThrow().contains("can't be checked"));
@@ -110,7 +110,7 @@ class FirstLookTest {
     }
 
     private SiagaLevel toldAfterNormal() {
-        return ReadinessCourse.at(new Readiness(SiagaLevel.NORMAL, List.of()), clock.now())
+        return DebouncedAlertLevel.at(new AlertLevel(SiagaLevel.NORMAL, List.of()), clock.now())
                 .seen(estate.snapshot(clock.now()), Duration.ZERO)
                 .told()
                 .level();

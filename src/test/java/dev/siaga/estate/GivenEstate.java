@@ -11,15 +11,15 @@ import dev.siaga.api.v1alpha1.FailoverPolicySpec;
 import dev.siaga.api.v1alpha1.PolicyFence;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.quorum.QuorumParser;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lineage;
-import dev.siaga.rules.failover.LivenessProbe;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.failover.fencing.LivenessProbe;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,10 +118,10 @@ public final class GivenEstate {
                 Optional.empty(),
                 Instant.EPOCH,
                 false,
-                Lineage.UNKNOWN,
+                TimelineHistory.UNKNOWN,
                 Duration.ZERO,
                 0,
-                Receipts.NONE);
+                SyncStandbySet.NONE);
     }
 
     /** Of a quorum that was never rebuilt. */
@@ -239,13 +239,13 @@ public final class GivenEstate {
     }
 
     /** What a look shows of these members, and whether they are configured to stand by. */
-    public static Evidence.Observed look(Instant at, boolean standby, Member... members) {
+    public static Observation.Observed look(Instant at, boolean standby, Member... members) {
         var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
-        var following = new Evidence.Following(Optional.of(new Estate.Upstream("10.0.0.1", 5432)), Optional.empty());
-        return new Evidence.Observed(
+        var following = new Observation.Following(Optional.of(new Estate.Upstream("10.0.0.1", 5432)), Optional.empty());
+        return new Observation.Observed(
                 at,
                 List.of(members),
-                Optional.of(new Evidence.Settings(
+                Optional.of(new Observation.Settings(
                         timing,
                         false,
                         false,

@@ -12,14 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import dev.siaga.adapter.HostileJson;
 import dev.siaga.dice.Dice;
 import dev.siaga.dice.Tries;
-import dev.siaga.rules.failover.Evidence;
 import dev.siaga.rules.failover.FailoverDecider;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Readiness;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ class HostileCityProperties {
 
             var seen = estate.snapshot(Instant.now());
             assertNotNull(FailoverDecider.decide(seen).message());
-            assertNotNull(Readiness.of(seen).level());
+            assertNotNull(AlertLevel.of(seen).level());
             assertNotNull(estate.report(Instant.now()));
         });
     }
@@ -65,14 +65,14 @@ class HostileCityProperties {
             FailoverDecision decision = FailoverDecider.decide(estate.snapshot(Instant.now()));
             assertFalse(
                     decision instanceof FailoverDecision.Promote
-                            || decision instanceof FailoverDecision.Contend
+                            || decision instanceof FailoverDecision.AcquireEpoch
                             || decision instanceof FailoverDecision.Serve,
                     decision::toString);
         });
     }
 
-    private static Evidence standby() {
-        return new Evidence.Observed(
+    private static Observation standby() {
+        return new Observation.Observed(
                 Instant.now(),
                 List.of(new Member.Running(
                         "orders-db-0",

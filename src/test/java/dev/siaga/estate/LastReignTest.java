@@ -3,9 +3,9 @@ package dev.siaga.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.patroni.Reported;
-import dev.siaga.rules.failover.LastPrimary;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Permit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Receipts;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LateAnswersTest {
     private static final Timing TIMING = GivenEstate.heard(Map.of()).estate().timing();
     private static final EpochRecord WON = GivenEstate.record(2, 1000);
-    private static final EpochRecord WAITING = WON.received(new Receipts(true, Map.of(), 0, false));
+    private static final EpochRecord WAITING = WON.received(new SyncStandbySet(true, Map.of(), 0, false));
 
     private final LateAnswers answers = new LateAnswers();
 

@@ -6,10 +6,10 @@ import static dev.siaga.estate.GivenEstate.SURABAYA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Forecast;
-import dev.siaga.rules.failover.Readers;
-import dev.siaga.rules.failover.Readiness;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.Forecast;
+import dev.siaga.rules.failover.report.Readers;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,7 @@ class LateStandbysTest {
     private record Judged(List<String> reasons, boolean readable, Optional<City> successor) {
         Judged(Snapshot seen) {
             this(
-                    Readiness.of(seen).reasons(),
+                    AlertLevel.of(seen).reasons(),
                     Readers.of(seen, BANDUNG),
                     Forecast.of(seen).getFirst().successor());
         }

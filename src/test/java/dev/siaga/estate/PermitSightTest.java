@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.dice.Tries;
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.watch.Lag;
 import java.time.Duration;
 import java.util.List;
@@ -149,7 +149,7 @@ class PositionArrivalsTest {
         at(20, 3000);
         var last = record(1, 2900);
         arrivals.renewed(
-                last.renewed(2, last.position(), last.floor(), last.fenceGrace(), last.lease(), last.lineage()));
+                last.renewed(2, last.position(), last.floor(), last.fenceGrace(), last.lease(), last.timelines()));
 
         assertEquals(Optional.of(last.position()), arrivals.knownFor(RECOVERY_POINT));
     }

@@ -12,12 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.siaga.quorum.QuorumDocuments;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lineage;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ class QuorumReadingTest {
         assertEquals(Optional.of(new Quorum.Holder(BANDUNG, 4)), read.holder());
         assertEquals(4, read.epoch().orElseThrow().epoch());
         assertEquals(new Lsn(200), read.beacons().get(BANDUNG).position());
-        assertEquals(Beacon.Role.PRIMARY, read.beacons().get(BANDUNG).role());
+        assertEquals(Heartbeat.Role.PRIMARY, read.beacons().get(BANDUNG).role());
         assertEquals(Optional.empty(), read.unreadable());
     }
 
@@ -127,12 +127,12 @@ class QuorumReadingTest {
     @Test
     void aLineageIsReadAsItWasWritten() {
         EpochRecord record = reading(Map.of("epoch", epoch(JAKARTA, 3))).epoch().orElseThrow();
-        Lineage lineage = Lineage.UNKNOWN
-                .with(new Lineage.Branch(2, new Lsn(100), 1, false))
-                .with(new Lineage.Branch(3, new Lsn(200), 3, false))
-                .won(new Lineage.Win(4, Optional.of(JAKARTA), 3, new Lsn(300), true, Optional.of(BANDUNG)));
+        TimelineHistory timelines = TimelineHistory.UNKNOWN
+                .with(new TimelineHistory.Branch(2, new Lsn(100), 1, false))
+                .with(new TimelineHistory.Branch(3, new Lsn(200), 3, false))
+                .won(new TimelineHistory.Win(4, Optional.of(JAKARTA), 3, new Lsn(300), true, Optional.of(BANDUNG)));
         EpochRecord renewed =
-                record.renewed(3, record.position(), record.floor(), record.fenceGrace(), record.lease(), lineage);
+                record.renewed(3, record.position(), record.floor(), record.fenceGrace(), record.lease(), timelines);
 
         assertEquals(
                 Optional.of(renewed),
@@ -190,6 +190,7 @@ class QuorumReadingTest {
 
         QuorumReading read = reading(Map.of("moves/1", sound, "moves/2", garbage));
 
-        assertEquals(List.of(1L), read.moves().stream().map(Move::epoch).toList());
+        assertEquals(
+                List.of(1L), read.moves().stream().map(PrimaryChange::epoch).toList());
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.Quorum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Starts;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.StartHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +35,7 @@ class StartSightTest {
 
         assertEquals(List.of(), look(PRIMARY, STARTING), "this try may be a long recovery");
         assertEquals(
-                List.of(new Starts.Failing("db-1", Duration.ofSeconds(2), Optional.of(Instant.ofEpochSecond(1)))),
+                List.of(new StartHistory.Failing("db-1", Duration.ofSeconds(2), Optional.of(Instant.ofEpochSecond(1)))),
                 look(PRIMARY, FAILED));
     }
 
@@ -85,13 +85,13 @@ class StartSightTest {
         assertEquals(Set.of(), starts(REPLICA).broken());
     }
 
-    private List<Starts.Failing> look(Member... members) {
+    private List<StartHistory.Failing> look(Member... members) {
         return starts(members).failing();
     }
 
-    private Starts starts(Member... members) {
+    private StartHistory starts(Member... members) {
         clock.passes(BETWEEN_LOOKS);
-        var looked = new Evidence.Observed(clock.now(), List.of(members), Optional.empty(), Duration.ZERO);
+        var looked = new Observation.Observed(clock.now(), List.of(members), Optional.empty(), Duration.ZERO);
         sight.seen(looked);
         return sight.starts(looked);
     }

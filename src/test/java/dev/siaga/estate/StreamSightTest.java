@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,18 +49,18 @@ class StreamSightTest {
 
     @Test
     void aLookSinceThenShowsIt() {
-        Evidence look = look();
+        Observation look = look();
 
         assertTrue(streams.silent(look));
         assertEquals(
                 Optional.of("db-0"),
-                streams.streams(look, Optional.of(Duration.ZERO)).deaf());
+                streams.streams(look, Optional.of(Duration.ZERO)).stoppedReceiver());
     }
 
     /** Another city would win by what isn't so any more. */
     @Test
     void noEarlierLookShowsItOnceTheCityIsToldToFollow() {
-        Evidence look = look();
+        Observation look = look();
         clock.passes(Duration.ofSeconds(1));
 
         streams.listens();
@@ -68,7 +68,7 @@ class StreamSightTest {
         assertFalse(streams.silent(look));
         assertEquals(
                 Optional.empty(),
-                streams.streams(look, Optional.of(Duration.ZERO)).deaf());
+                streams.streams(look, Optional.of(Duration.ZERO)).stoppedReceiver());
     }
 
     /** Patroni may take its fence grace for that, or be seen to do it. */
@@ -127,17 +127,17 @@ class StreamSightTest {
         var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
         var settings = SynchronousEstate.awaiting(timing, Optional.of("1 (db-1)"));
         streams.seen(
-                new Evidence.Observed(clock.now(), List.of(primary), Optional.of(settings), Duration.ZERO),
+                new Observation.Observed(clock.now(), List.of(primary), Optional.of(settings), Duration.ZERO),
                 3,
                 Duration.ofSeconds(stops),
                 false);
     }
 
-    private Evidence look() {
-        var nowhere = new Evidence.Following(Optional.of(Estate.Upstream.NOWHERE), Optional.empty());
+    private Observation look() {
+        var nowhere = new Observation.Following(Optional.of(Estate.Upstream.NOWHERE), Optional.empty());
         var timing = PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
         var settings =
-                new Evidence.Settings(timing, false, false, Optional.of(nowhere), Duration.ZERO, Optional.empty());
-        return new Evidence.Observed(clock.now(), List.of(LEADER), Optional.of(settings), Duration.ZERO);
+                new Observation.Settings(timing, false, false, Optional.of(nowhere), Duration.ZERO, Optional.empty());
+        return new Observation.Observed(clock.now(), List.of(LEADER), Optional.of(settings), Duration.ZERO);
     }
 }

@@ -7,10 +7,10 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Streams;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.Streams;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.simulation.Altered;
 import java.time.Duration;
 import java.util.List;
@@ -73,21 +73,21 @@ public final class SynchronousEstate {
                 List.of(),
                 Optional.empty());
         return new Altered(s)
-                .with(new Evidence.Observed(s.now(), List.of(), Optional.of(settings), Duration.ZERO))
+                .with(new Observation.Observed(s.now(), List.of(), Optional.of(settings), Duration.ZERO))
                 .with(streams)
                 .snapshot();
     }
 
     /** A primary city's configuration in which Siaga has commits wait for these. */
-    static Evidence.Settings awaiting(Timing.LockTiming timing, Optional<String> names) {
-        return new Evidence.Settings(
+    static Observation.Settings awaiting(Timing.LockTiming timing, Optional<String> names) {
+        return new Observation.Settings(
                 timing,
                 false,
                 false,
                 Optional.empty(),
                 Duration.ZERO,
                 Optional.empty(),
-                Evidence.Writes.OPEN,
-                new Evidence.Awaited(names, names.isPresent(), false, Optional.empty()));
+                Observation.Writes.OPEN,
+                new Observation.SyncStandbyNames(names, names.isPresent(), false, Optional.empty()));
     }
 }

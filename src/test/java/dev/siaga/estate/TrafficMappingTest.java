@@ -12,7 +12,7 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityService;
 import dev.siaga.estate.EstateMapping.Mapped;
 import dev.siaga.estate.TrafficPlan.Address;
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.traffic.RouteSight;
 import dev.siaga.rules.words.City;
 import java.time.Duration;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ class WholeLookTest {
     void a_beacon_tells_of_one_look() throws InterruptedException {
         var looks = new AtomicInteger();
         jakarta.observed(look(0, BEFORE));
-        List<Beacon> told = new ArrayList<>();
+        List<Heartbeat> told = new ArrayList<>();
 
         clock.interrupts(
                 () -> jakarta.observed(look(looks.incrementAndGet(), BEFORE)),
@@ -69,7 +69,7 @@ class WholeLookTest {
     private static String words(Snapshot seen) {
         return "%s %s for %s"
                 .formatted(
-                        seen.evidence()
+                        seen.observation()
                                 .settings()
                                 .orElseThrow()
                                 .awaited()
@@ -80,7 +80,7 @@ class WholeLookTest {
     }
 
     /** Its number is the primary's position, and part of its name. */
-    private Evidence look(int number, String awaited) {
+    private Observation look(int number, String awaited) {
         var primary = new Member.Running(
                 "db-" + number,
                 "10.0.0.1",
@@ -95,7 +95,7 @@ class WholeLookTest {
         var settings = SynchronousEstate.awaiting(
                 PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3)),
                 Optional.of(awaited));
-        return new Evidence.Observed(time.now(), List.of(primary), Optional.of(settings), Duration.ZERO);
+        return new Observation.Observed(time.now(), List.of(primary), Optional.of(settings), Duration.ZERO);
     }
 
     /** Whenever the test's thread reads this clock, another thread begins, and runs as far as it is let. */

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.dice.Tries;
 import dev.siaga.fence.GuardedCity.Lock;
 import dev.siaga.lab.Tools;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -16,7 +16,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.GivenEstates;
 import dev.siaga.fence.GuardedCity.Lock;
 import dev.siaga.lab.Force;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;

@@ -8,7 +8,7 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;

@@ -12,7 +12,7 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.EndpointsBuilder;

@@ -4,15 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.city.PatroniNotes;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.TurnedClock;
+import dev.siaga.patroni.PatroniAnnotations;
+import dev.siaga.patroni.PatroniParts;
 import dev.siaga.primacy.StandingBy;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -61,12 +62,13 @@ class KeptOnStandbyTest {
         }
     };
 
-    private final StandingBy standingBy = new StandingBy(permits, guard, new PatroniNotes(null) {
-        @Override
-        public boolean standBy(LocalCity city) {
-            return true;
-        }
-    });
+    private final StandingBy standingBy =
+            new StandingBy(permits, guard, PatroniParts.with(new PatroniAnnotations(null) {
+                @Override
+                public boolean standBy(LocalCity city) {
+                    return true;
+                }
+            }));
 
     private final EstateRuntime jakarta = GivenEstate.at(clock);
 
@@ -75,7 +77,7 @@ class KeptOnStandbyTest {
         written(HANDING);
         jakarta.permitSeen(HANDING);
         clock.passes(Duration.ofSeconds(2));
-        jakarta.observed(new Evidence.Observed(clock.now(), List.of(), Optional.empty(), Duration.ZERO));
+        jakarta.observed(new Observation.Observed(clock.now(), List.of(), Optional.empty(), Duration.ZERO));
     }
 
     @Test

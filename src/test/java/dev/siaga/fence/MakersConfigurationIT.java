@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.siaga.adapter.patroni.ConfigPatch;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.city.EstatePods;
-import dev.siaga.city.MakersResource;
-import dev.siaga.city.PatroniMembers;
-import dev.siaga.city.PatroniNotes;
 import dev.siaga.fence.GuardedCity.Lock;
 import dev.siaga.lab.Tools;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.patroni.OperatorResource;
+import dev.siaga.patroni.PatroniAnnotations;
+import dev.siaga.patroni.PatroniMembers;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.dsl.base.CustomResourceDefinitionContext;
 import java.io.IOException;
@@ -102,8 +102,8 @@ class MakersConfigurationIT {
         city.apply(Files.writeString(folder.resolve(kind + ".yaml"), CLUSTER.formatted(version, kind))
                 .toString());
         var pods = new EstatePods(city.operator());
-        var resources = new MakersResource(
-                city.operator(), new PatroniNotes(city.operator()), new PatroniMembers(city.operator(), pods));
+        var resources = new OperatorResource(
+                city.operator(), new PatroniAnnotations(city.operator()), new PatroniMembers(city.operator(), pods));
         var bandung = ConfigPatch.follow("10.10.254.10", 5432, Optional.of("siaga_jakarta"));
         assertEquals(Optional.empty(), resources.change(city.estate().local(), maker, bandung.document()));
 

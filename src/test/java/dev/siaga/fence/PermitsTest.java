@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;

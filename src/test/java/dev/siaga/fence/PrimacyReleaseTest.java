@@ -15,18 +15,19 @@ import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
-import dev.siaga.city.PatroniNotes;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.patroni.PatroniAnnotations;
+import dev.siaga.patroni.PatroniParts;
 import dev.siaga.primacy.Primacy;
 import dev.siaga.primacy.StandingBy;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -84,7 +85,7 @@ class PrimacyReleaseTest {
     };
 
     private boolean standsBy;
-    private final PatroniNotes notes = new PatroniNotes(null) {
+    private final PatroniAnnotations notes = new PatroniAnnotations(null) {
         @Override
         public boolean standBy(LocalCity city) {
             return standsBy;
@@ -110,7 +111,7 @@ class PrimacyReleaseTest {
     void aHolderWhosePermitHasEndedAndWhosePrimaryWasSeenReadOnly() {
         jakarta = GivenEstate.at(clock);
         primacy = new Primacy(new Quorum(), new OneSession(), permits, guard);
-        standingBy = new StandingBy(permits, guard, notes);
+        standingBy = new StandingBy(permits, guard, PatroniParts.with(notes));
         jakarta.quorumSaid(
                 0,
                 GivenEstate.revision(7),
@@ -222,8 +223,8 @@ class PrimacyReleaseTest {
     }
 
     private void look(Member.Role role) {
-        jakarta.observed(
-                new Evidence.Observed(clock.now(), List.of(GivenEstate.runs(role)), Optional.empty(), Duration.ZERO));
+        jakarta.observed(new Observation.Observed(
+                clock.now(), List.of(GivenEstate.runs(role)), Optional.empty(), Duration.ZERO));
     }
 
     private final class OneSession extends Sessions {

@@ -11,7 +11,7 @@ import dev.siaga.estate.GivenEstate;
 import dev.siaga.fence.Retirement.Leaver;
 import dev.siaga.fence.Retirement.Progress;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.words.City;
 import java.lang.reflect.Proxy;
 import java.time.Instant;

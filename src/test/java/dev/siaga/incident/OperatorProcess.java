@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class OperatorProcess implements AutoCloseable {
     /** Only with these options of its JVM does all serve it that {@link OperatorCacheIT} recorded. */
-    public static final List<String> AS_IN_THE_LAB = List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    public static final List<String> AS_IN_THE_LAB = List.of("-Xmx128m", "-XX:+UseSerialGC");
 
     private static final int PORT = 8080;
     /** A machine with other things to do takes most of a minute to start one. */

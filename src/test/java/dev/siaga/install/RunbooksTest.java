@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.watch.Finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,6 +54,7 @@ class RunbooksTest {
             "OnePrimary",
             "Open",
             "Primary",
+            "Adopting",
             "Promoting",
             "Published",
             "PublishedElsewhere",
@@ -128,7 +129,7 @@ class RunbooksTest {
                     .filter(file -> !file.startsWith(SOURCES.resolve("cli")))
                     .filter(file -> !file.startsWith(SOURCES.resolve("page")))
                     .map(RunbooksTest::text)
-                    .filter(CONDITIONS.asPredicate())
+                    .filter(CONDITIONS.asPredicate().or(text -> text.contains("class PolicyPhase")))
                     .flatMap(text -> words(WORD, text).stream())
                     .collect(toCollection(TreeSet::new));
         } catch (IOException e) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.ClientsOnly;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.page.Board;
 import dev.siaga.rules.page.CourseLeg;
 import dev.siaga.rules.page.EstateLine;

@@ -8,7 +8,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Conditions;
-import dev.siaga.rules.failover.Beacon;
+import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.placement.Repairs;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -94,8 +94,8 @@ class PlacementStatusTest {
     }
 
     private static List<Condition> conditions(CityPlacement.Report report) {
-        Beacon beacon = GivenEstate.heard(Map.of()).report(NOON);
-        return PlacementStatus.conditions(new Conditions(null, 1L), beacon, report);
+        Heartbeat heartbeat = GivenEstate.heard(Map.of()).report(NOON);
+        return PlacementStatus.conditions(new Conditions(null, 1L), heartbeat, report);
     }
 
     private static Condition of(List<Condition> conditions, String type) {

@@ -3,8 +3,8 @@ package dev.siaga.primacy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Decision;
-import dev.siaga.rules.failover.FailoverDecision.Hold;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.rules.failover.model.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.Reason;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -11,14 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
-import dev.siaga.estate.Rush;
 import dev.siaga.operator.Lead;
-import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import io.javaoperatorsdk.operator.processing.event.Event;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -31,8 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class EstateNewsTest {
-    private final EstateNews news = new EstateNews(
-            null, new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()), new Rush(OperatorClock.SYSTEM));
+    private final EstateNews news = new EstateNews(null, new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()));
     private final EstateRuntime estate = GivenEstate.heard(Map.of());
 
     @BeforeEach
@@ -55,7 +52,7 @@ class EstateNewsTest {
     }
 
     private void looked(long position, String address, Member.Role role) {
-        estate.observed(new Evidence.Observed(
+        estate.observed(new Observation.Observed(
                 Instant.now(),
                 List.of(new Member.Running(
                         "orders-db-0",
@@ -100,7 +97,7 @@ class EstateNewsTest {
     @Test
     void after_a_look_nobody_waits_for_the_next_turn_where_a_step_may_come_any_moment() {
         List<Event> told = new ArrayList<>();
-        var events = news.events(_ -> {});
+        var events = news.events();
         events.setEventHandler(told::add);
         events.start();
         looked(100, "10.0.0.1", Member.Role.REPLICA);

@@ -14,10 +14,10 @@ import dev.siaga.operator.Announcer;
 import dev.siaga.page.OnThePage;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.CityState;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.FailoverDecision.Hold;
-import dev.siaga.rules.failover.Reason;
 import dev.siaga.rules.failover.RuleResult;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.Reason;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
@@ -59,7 +59,8 @@ class EveryReasonTest {
         policy.setStatus(PolicyStatusFactory.of(
                 policy,
                 estate,
-                estate.snapshot(NOON), new RuleResult(CityState.of(estate.snapshot(NOON)), "any", decision),
+                estate.snapshot(NOON),
+                new RuleResult(CityState.of(estate.snapshot(NOON)), "any", decision),
                 Optional.empty(),
                 MembersFinding.NOT_ASKED,
                 _ -> Optional.empty(),

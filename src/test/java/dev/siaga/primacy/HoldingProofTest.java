@@ -25,9 +25,9 @@ import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumParser;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.Proxy;
@@ -72,7 +72,7 @@ class HoldingProofTest {
         }
     };
     private final PrimacyKeeper keeper =
-            new PrimacyKeeper(quorum, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()), new Adoptions());
+            new PrimacyKeeper(quorum, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
 
     @BeforeEach
     void it_holds_primacy() {

@@ -5,18 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.patroni.Maker;
-import dev.siaga.city.MakersResource;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.SynchronousEstate;
 import dev.siaga.operator.TurnedClock;
+import dev.siaga.patroni.OperatorResource;
+import dev.siaga.patroni.PatroniParts;
 import dev.siaga.quorum.QuorumDocuments;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.FailoverDecision.Follow;
-import dev.siaga.rules.failover.Reason;
-import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision.Follow;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.SyncStandbySet;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,14 +52,14 @@ class LateActTest {
     private QuorumReading hears(int suspicion) {
         EpochRecord record = Replica.epochOf(GivenEstate.epoch(BANDUNG, 1))
                 .orElseThrow()
-                .received(new Receipts(true, Map.of(), suspicion, suspicion > 0));
+                .received(new SyncStandbySet(true, Map.of(), suspicion, suspicion > 0));
         GivenEstate.hears(
                 jakarta, Map.of("holder", GivenEstate.holder(BANDUNG, 1), "epoch", QuorumDocuments.epoch(record)));
         return jakarta.reading();
     }
 
-    private FailoverActs acts() {
-        var resources = new MakersResource(null, null, null) {
+    private DecisionExecutor acts() {
+        var resources = new OperatorResource(null, null, null) {
             @Override
             public Optional<Maker> owner(LocalCity city) {
                 return Optional.of(Maker.PERCONA);
@@ -70,7 +71,8 @@ class LateActTest {
                 return Optional.empty();
             }
         };
-        return new FailoverActs(
-                null, new StandingBy(null, null, null), null, null, null, resources, null, null, null, null);
+        var parts = new PatroniParts();
+        parts.resources = resources;
+        return new DecisionExecutor(null, new StandingBy(null, null, null), parts.engine(), null);
     }
 }

@@ -7,8 +7,8 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.FailoverDecider;
-import dev.siaga.rules.failover.Readiness;
-import dev.siaga.rules.failover.ReadinessCourse;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.level.DebouncedAlertLevel;
 import dev.siaga.rules.words.SiagaLevel;
 import java.time.Instant;
 import java.util.List;
@@ -24,8 +24,8 @@ class LevelStatusTest {
     void statusHasTheLevelThatIsToldAndNotEveryOneThatIsSeen() {
         EstateRuntime estate = GivenEstate.heard(Map.of());
         GivenEstate.silent(estate, "connection refused");
-        var told = new Readiness(SiagaLevel.SIAGA_2, List.of("jakarta is not heard of"));
-        estate.readiness().tell(ReadinessCourse.at(told, NOON));
+        var told = new AlertLevel(SiagaLevel.SIAGA_2, List.of("jakarta is not heard of"));
+        estate.readiness().tell(DebouncedAlertLevel.at(told, NOON));
 
         FailoverPolicyStatus status = status(estate);
 
@@ -39,7 +39,8 @@ class LevelStatusTest {
         return PolicyStatusFactory.of(
                 GivenEstate.policy(),
                 estate,
-                seen, FailoverDecider.evaluate(seen),
+                seen,
+                FailoverDecider.evaluate(seen),
                 Optional.empty(),
                 MembersFinding.NOT_ASKED,
                 _ -> Optional.empty(),

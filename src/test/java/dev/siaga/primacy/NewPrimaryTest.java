@@ -9,17 +9,18 @@ import dev.siaga.adapter.patroni.PatroniAnswer;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.PatroniMember;
-import dev.siaga.city.PatroniMembers;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.FailoverDecision.Hold;
-import dev.siaga.rules.failover.Followers;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Reason;
+import dev.siaga.patroni.PatroniMembers;
+import dev.siaga.patroni.PatroniParts;
+import dev.siaga.rules.failover.model.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Reason;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.net.URI;
@@ -76,10 +77,10 @@ class NewPrimaryTest {
                 Optional.empty(),
                 true,
                 Followers.UNKNOWN);
-        jakarta.observed(new Evidence.Observed(clock.now(), List.of(member), Optional.empty(), Duration.ZERO));
+        jakarta.observed(new Observation.Observed(clock.now(), List.of(member), Optional.empty(), Duration.ZERO));
     }
 
-    private FailoverActs acts() {
+    private DecisionExecutor acts() {
         PatroniClient patroni = new PatroniClient(GivenSettings.ANY) {
             @Override
             public PatroniAnswer<PatroniConfig> patch(PatroniMember member, ConfigPatch patch) {
@@ -87,7 +88,10 @@ class NewPrimaryTest {
                 return new PatroniAnswer.Conflict<>("nothing was to be changed");
             }
         };
-        return new FailoverActs(null, null, patroni, members(), null, null, null, null, null, null);
+        var parts = new PatroniParts();
+        parts.client = patroni;
+        parts.members = members();
+        return new DecisionExecutor(null, null, parts.engine(), null);
     }
 
     private PatroniMembers members() {

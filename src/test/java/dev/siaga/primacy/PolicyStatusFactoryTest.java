@@ -19,7 +19,7 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.FailoverDecider;
-import dev.siaga.rules.failover.LivenessProbe;
+import dev.siaga.rules.failover.fencing.LivenessProbe;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -251,7 +251,8 @@ class PolicyStatusFactoryTest {
         return PolicyStatusFactory.of(
                 policy,
                 runtime,
-                snapshot, FailoverDecider.evaluate(snapshot),
+                snapshot,
+                FailoverDecider.evaluate(snapshot),
                 obstacle,
                 MembersFinding.NOT_ASKED,
                 _ -> Optional.empty(),

@@ -16,8 +16,8 @@ import dev.siaga.fence.Permits;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -85,8 +85,7 @@ class PrimacyKeeperTest {
                 readingIsOld = false;
             }
         };
-        return new PrimacyKeeper(
-                quorum, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()), new Adoptions());
+        return new PrimacyKeeper(quorum, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
     }
 
     @BeforeEach
@@ -145,7 +144,7 @@ class PrimacyKeeperTest {
 
     private void renewed(PrimacyKeeper keeper, EstateRuntime estate, long later) {
         clock.passes(Duration.ofMillis(later));
-        estate.observed(new Evidence.Observed(clock.now(), List.of(), Optional.empty(), Duration.ZERO));
+        estate.observed(new Observation.Observed(clock.now(), List.of(), Optional.empty(), Duration.ZERO));
         keeper.renew(estate, new Sessions.Proof(7, clock.now(), clock.nanoTime()));
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,9 @@ class RenewalOrderTest {
         var leftOut = endingIn(7);
         var leftOutTwice = endingIn(4);
 
-        assertEquals(List.of(leftOutTwice, leftOut, renewed), RenewalOrder.of(List.of(renewed, leftOut, leftOutTwice)));
+        assertEquals(
+                List.of(leftOutTwice, leftOut, renewed),
+                RenewalRounds.byEndOfPermit(List.of(renewed, leftOut, leftOutTwice)));
     }
 
     @Test
@@ -27,7 +29,7 @@ class RenewalOrderTest {
         var ended = endingIn(-1);
         var running = endingIn(10);
 
-        assertEquals(List.of(running, standby, ended), RenewalOrder.of(List.of(standby, ended, running)));
+        assertEquals(List.of(running, standby, ended), RenewalRounds.byEndOfPermit(List.of(standby, ended, running)));
     }
 
     private EstateRuntime endingIn(int seconds) {

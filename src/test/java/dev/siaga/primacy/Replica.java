@@ -3,24 +3,23 @@ package dev.siaga.primacy;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.postgres.Listening;
-import dev.siaga.city.CityObserver;
 import dev.siaga.city.NoNodes;
-import dev.siaga.city.PatroniMembers;
-import dev.siaga.city.PatroniNotes;
-import dev.siaga.city.Recloning;
-import dev.siaga.city.StorageInspector;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.city.WayWatcher;
-import dev.siaga.estate.CitySight;
-import dev.siaga.estate.Crowd;
+import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.LocalCity;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.patroni.OperatorResource;
+import dev.siaga.patroni.PatroniMembers;
+import dev.siaga.patroni.PatroniParts;
+import dev.siaga.patroni.PatroniPoller;
 import dev.siaga.quorum.Moves;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumDocuments.EpochDocument;
@@ -28,12 +27,13 @@ import dev.siaga.quorum.QuorumDocuments.HolderDocument;
 import dev.siaga.quorum.QuorumParser;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.Discard;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Storage;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.rules.traffic.NamePlan;
 import dev.siaga.rules.traffic.RouteSight;
 import dev.siaga.rules.words.City;
@@ -107,7 +107,6 @@ public final class Replica {
     }
 
     private final EstateRuntime runtime;
-    private final CityObserver observer;
     private final Guard guard;
     private final QuorumReader reader;
     private final Sessions sessions;
@@ -115,13 +114,11 @@ public final class Replica {
     private final Primacy primacy;
     private final StandingBy standingBy;
     private final WayWatcher ways;
-    private final PatroniNotes notes;
     private final Moves moves;
     private final VanishedPods vanished;
     private final PatroniMembers members;
-    private final Recloning recloning;
-    private final StorageInspector inspector;
-    private final Adoptions adoptions = new Adoptions();
+    private final Engine engine;
+    private final GatedExecutor acts;
     private boolean renewing;
 
     public Replica(
@@ -136,19 +133,27 @@ public final class Replica {
         runtime = new EstateRuntime(KEY, self, manifests(estate), clock);
         vanished = new VanishedPods(clock::nanoTime);
         members = new StandIns.Members(api, vanished);
-        recloning = new StandIns.ByCaller(members, api);
-        inspector = new StandIns.Inspected(members, api);
+
         guard = new StandIns.Bound(api);
         Permits permits = new StandIns.StoredPermits(api);
         sessions = new StandIns.StoredSessions(etcd, api, clock);
         reader = new QuorumReader(new StandIns.Only(members, clock, runtime), etcd, clock, key -> parsed.parser);
-        keeper = new PrimacyKeeper(etcd, permits, reader, METRICS, adoptions);
+        keeper = new PrimacyKeeper(etcd, permits, reader, METRICS);
         primacy = new Primacy(etcd, sessions, permits, guard);
         ways = new WayWatcher(api::roundTrip, threads, () -> true);
-        notes = new StandIns.Noted(api);
-        standingBy = new StandingBy(permits, guard, notes);
         moves = new Moves(etcd, sessions);
-        observer = new CityObserver(patroni, members, new NoNodes(), api::listens, threads);
+        var parts = new PatroniParts();
+        parts.client = patroni;
+        parts.members = members;
+        parts.notes = new StandIns.Noted(api);
+        parts.resources = new OperatorResource(null, null, members);
+        parts.poller = new PatroniPoller(patroni, members, new NoNodes(), api::listens, threads);
+        parts.recloning = new StandIns.ByCaller(members, api);
+        parts.inspector = new StandIns.Inspected(members, api);
+        parts.moves = moves;
+        engine = parts.engine();
+        standingBy = new StandingBy(permits, guard, engine);
+        acts = new GatedExecutor(new DecisionExecutor(primacy, standingBy, engine, moves), engine);
     }
 
     public EstateRuntime runtime() {
@@ -171,10 +176,6 @@ public final class Replica {
         return standingBy;
     }
 
-    PatroniNotes notes() {
-        return notes;
-    }
-
     public Moves moves() {
         return moves;
     }
@@ -183,38 +184,22 @@ public final class Replica {
         return members;
     }
 
-    CityObserver observer() {
-        return observer;
-    }
-
-    public Recloning recloning() {
-        return recloning;
-    }
-
-    StorageInspector inspector() {
-        return inspector;
-    }
-
     public void podDeleted(Pod last) {
         vanished.onDelete(last, false);
     }
 
-    public Adoptions adoptions() {
-        return adoptions;
-    }
-
     public boolean lookDue() {
-        return runtime.looks().lookDue(new CitySight.Pace(LOOK_EVERY, Duration.ZERO, LOOK_EVERY));
+        return runtime.looks().lookDue(LOOK_EVERY);
     }
 
     /** Asks whom it is time to ask for the ways between the cities. */
     public void measure() {
-        ways.look(runtime, new Crowd(1));
+        ways.look(runtime);
     }
 
     public void look() {
         keeper.learn(runtime);
-        observer.look(runtime);
+        engine.poll(runtime);
         guard.check(runtime);
     }
 
@@ -222,6 +207,10 @@ public final class Replica {
     public boolean looked() {
         return runtime.reading().holder().isPresent()
                 && runtime.looks().lookedWithin(runtime.estate().timing().permit());
+    }
+
+    public Optional<String> execute(QuorumReading basis, FailoverDecision decision) {
+        return acts.perform(runtime, basis, decision);
     }
 
     public void read() {

@@ -3,11 +3,7 @@ package dev.siaga.primacy;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniMember;
-import dev.siaga.city.PatroniMembers;
-import dev.siaga.city.PatroniNotes;
 import dev.siaga.city.PodSelection;
-import dev.siaga.city.Recloning;
-import dev.siaga.city.StorageInspector;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
@@ -17,11 +13,15 @@ import dev.siaga.fence.AdmissionManifest;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.patroni.PatroniAnnotations;
+import dev.siaga.patroni.PatroniMembers;
+import dev.siaga.patroni.Recloning;
+import dev.siaga.patroni.StorageInspector;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.Discard;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Storage;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Storage;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -204,7 +204,7 @@ final class StandIns {
         }
     }
 
-    static final class Noted extends PatroniNotes {
+    static final class Noted extends PatroniAnnotations {
         private final Replica.Api api;
 
         Noted(Replica.Api api) {

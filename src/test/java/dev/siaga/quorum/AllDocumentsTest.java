@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
-import dev.siaga.estate.Crowd;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.OperatorClock;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class AllDocumentsTest {
     private static final EstateKey ORDERS = new EstateKey("shop", "orders");
     private static final EstateKey USERS = new EstateKey("shop", "users");
-    private static final Crowd FEW = new Crowd(2);
 
     private final ShortAnswers quorum = new ShortAnswers();
     private final AllDocuments documents = new AllDocuments(quorum, OperatorClock.SYSTEM);
@@ -32,7 +30,7 @@ class AllDocumentsTest {
     }
 
     private Object changed() {
-        return assertInstanceOf(Answered.class, documents.read(FEW)).value();
+        return assertInstanceOf(Answered.class, documents.read()).value();
     }
 
     private List<String> told(EstateKey estate) {
@@ -67,7 +65,7 @@ class AllDocumentsTest {
     @Test
     void after_a_silence_everything_is_read_again() {
         quorum.put(USERS.epochKey(), "x".repeat(ShortAnswers.LONGEST + 1));
-        assertInstanceOf(Unavailable.class, documents.read(FEW));
+        assertInstanceOf(Unavailable.class, documents.read());
         quorum.pairs.remove(USERS.epochKey());
 
         assertEquals(Set.of(ORDERS.prefix(), USERS.prefix()), changed());
@@ -75,14 +73,14 @@ class AllDocumentsTest {
 
     @Test
     void the_documents_of_many_have_more_time_only_once_the_silence_is_known() {
-        var many = new Crowd(300);
+
         quorum.givenForLong = Duration.ZERO;
         quorum.silent = true;
-        assertInstanceOf(Unavailable.class, documents.read(many));
+        assertInstanceOf(Unavailable.class, documents.read());
         assertEquals(Duration.ZERO, quorum.givenForLong);
 
         quorum.silent = false;
-        assertInstanceOf(Answered.class, documents.read(many));
+        assertInstanceOf(Answered.class, documents.read());
         assertEquals(Duration.ofSeconds(9), quorum.givenForLong);
     }
 

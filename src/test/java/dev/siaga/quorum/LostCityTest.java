@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.Quorum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +37,7 @@ class LostCityTest extends ReadEstates {
         looks(4);
 
         estates.values().forEach(estate -> {
-            assertEquals(Set.of(JAKARTA, BANDUNG), heard(estate).beacons().keySet());
+            assertEquals(Set.of(JAKARTA, BANDUNG), heard(estate).heartbeats().keySet());
             assertEquals(List.of(4L), epochs(estate));
             String told = reader.leftOut(estate.key()).orElseThrow().message();
             assertTrue(told.contains(estate.key().beaconKey("surabaya")), told);
@@ -80,13 +80,14 @@ class LostCityTest extends ReadEstates {
         EstateRuntime estate = estate(0);
         quorum.put(estate.key().beaconKey("surabaya"), LONGEST);
         looks(1);
-        assertEquals(Set.of(JAKARTA, BANDUNG), heard(estate).beacons().keySet());
+        assertEquals(Set.of(JAKARTA, BANDUNG), heard(estate).heartbeats().keySet());
 
         quorum.put(estate.key().beaconKey("surabaya"), beacon(SURABAYA, "STANDBY", 200));
         clock.passes(Duration.ofSeconds(31));
         looks(2);
 
-        assertEquals(Set.of(JAKARTA, BANDUNG, SURABAYA), heard(estate).beacons().keySet());
+        assertEquals(
+                Set.of(JAKARTA, BANDUNG, SURABAYA), heard(estate).heartbeats().keySet());
         assertEquals(Optional.empty(), reader.leftOut(estate.key()));
     }
 

@@ -23,12 +23,12 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Divergence;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Member.Role;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member.Role;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.PrimaryChange;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -162,7 +162,7 @@ class MovesTest {
 
     @Test
     void aRestoredQuorumWhoseHolderHasSinceFollowedThisCityMakesNoFailover() {
-        Move move = afterARestoreToEpoch3(4);
+        PrimaryChange move = afterARestoreToEpoch3(4);
 
         assertEquals(Optional.of(JAKARTA), move.from());
         assertEquals(new Loss.Known(0), move.loss());
@@ -170,14 +170,14 @@ class MovesTest {
 
     @Test
     void oneWhoseHolderHasNotRejoinedYetAwaitsItsReport() {
-        Move move = afterARestoreToEpoch3(3);
+        PrimaryChange move = afterARestoreToEpoch3(3);
 
         assertEquals(Optional.of(GivenEstate.BANDUNG), move.from());
         assertInstanceOf(Loss.Unknown.class, move.loss());
     }
 
     /** Bandung held that epoch, and Jakarta the next, which is forgotten. */
-    private static Move afterARestoreToEpoch3(long permitOfBandung) {
+    private static PrimaryChange afterARestoreToEpoch3(long permitOfBandung) {
         EstateRuntime estate = heard(Map.of(
                 "epoch", GivenEstate.epoch(GivenEstate.BANDUNG, 3).replace("\"position\":100", "\"position\":0"),
                 "cities/bandung",

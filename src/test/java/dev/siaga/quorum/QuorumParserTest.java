@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.estate.QuorumReading;
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

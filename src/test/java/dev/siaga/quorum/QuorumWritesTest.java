@@ -3,10 +3,10 @@ package dev.siaga.quorum;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.estate.GivenEstate;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Lineage;
-import dev.siaga.rules.failover.Lsn;
-import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,7 @@ class QuorumWritesTest {
     void an_adoption_remembers_earlier_epochs_only_if_the_same_city_goes_on_with_the_same_database(
             String last, String system, boolean retired, int remembered) {
         var city = new City(last);
-        var win = new Lineage.Win(4, Optional.of(city), 1, Lsn.ZERO, false, Optional.empty());
+        var win = new TimelineHistory.Win(4, Optional.of(city), 1, Lsn.ZERO, false, Optional.empty());
         var letGo = new EpochRecord(
                 4,
                 city,
@@ -40,14 +40,14 @@ class QuorumWritesTest {
                 Optional.empty(),
                 Instant.EPOCH,
                 retired,
-                Lineage.UNKNOWN.won(win),
+                TimelineHistory.UNKNOWN.won(win),
                 Duration.ZERO,
                 0,
-                Receipts.NONE);
+                SyncStandbySet.NONE);
         var jakarta = GivenEstate.heard(Map.of("epoch", QuorumDocuments.epoch(letGo)));
 
         assertEquals(
                 remembered,
-                QuorumWrites.first(jakarta, 5, "7", true).lineage().wins().size());
+                QuorumWrites.first(jakarta, 5, "7", true).timelines().wins().size());
     }
 }

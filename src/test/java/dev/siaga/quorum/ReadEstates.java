@@ -14,8 +14,8 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
 import dev.siaga.operator.TurnedClock;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +54,7 @@ abstract class ReadEstates {
     }
 
     static List<Long> epochs(EstateRuntime estate) {
-        return estate.reading().moves().stream().map(Move::epoch).toList();
+        return estate.reading().moves().stream().map(PrimaryChange::epoch).toList();
     }
 
     EstateRuntime estate(int number) {

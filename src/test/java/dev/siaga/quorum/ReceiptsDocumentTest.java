@@ -2,7 +2,7 @@ package dev.siaga.quorum;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.failover.model.SyncStandbySet;
 import dev.siaga.rules.words.City;
 import java.util.Map;
 import java.util.Optional;
@@ -16,18 +16,18 @@ class ReceiptsDocumentTest {
     void a_record_of_the_format_before_not_waiting_means_the_same_and_is_written_unchanged() {
         String stored = "{\"waits\":true,\"members\":{\"jakarta\":[\"db-0\"]},\"suspicions\":1,\"suspected\":false}";
 
-        assertEquals(new Receipts(true, MEMBERS, 1, false), read(stored));
+        assertEquals(new SyncStandbySet(true, MEMBERS, 1, false), read(stored));
         assertEquals(stored, QuorumDocuments.write(ReceiptsDocument.of(read(stored))));
     }
 
     @Test
     void other_cities_read_why_commits_do_not_wait() {
-        var receipts = new Receipts(false, MEMBERS, 0, false, Optional.of("synchronous_commit is off"));
+        var syncStandbys = new SyncStandbySet(false, MEMBERS, 0, false, Optional.of("synchronous_commit is off"));
 
-        assertEquals(receipts, read(QuorumDocuments.write(ReceiptsDocument.of(receipts))));
+        assertEquals(syncStandbys, read(QuorumDocuments.write(ReceiptsDocument.of(syncStandbys))));
     }
 
-    private static Receipts read(String text) {
+    private static SyncStandbySet read(String text) {
         return QuorumDocuments.read(text, ReceiptsDocument.class).orElseThrow().parse();
     }
 }

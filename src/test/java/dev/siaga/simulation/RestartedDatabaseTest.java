@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

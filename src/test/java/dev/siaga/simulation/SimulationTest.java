@@ -3,7 +3,7 @@ package dev.siaga.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

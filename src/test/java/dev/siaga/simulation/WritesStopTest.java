@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.Spread;
 import dev.siaga.primacy.Replica;
-import dev.siaga.rules.failover.Estate;
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Observation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +51,10 @@ class WritesStopTest {
 
     private static void assertBeyondTheFence(double most, double stopped) {
         var timing = estate(1).scenario.timing();
-        double certain =
-                timing.lease().plus(timing.fenceGrace(new Evidence.Blind(""))).toMillis() / 1000.0;
+        double certain = timing.lease()
+                        .plus(timing.fenceGrace(new Observation.Missing("")))
+                        .toMillis()
+                / 1000.0;
 
         assertTrue(stopped < certain + most, () -> stopped + " s, and " + certain + " s are certain");
     }

@@ -19,7 +19,7 @@ import dev.siaga.fence.Permits;
 import dev.siaga.lab.Network;
 import dev.siaga.lab.Strain;
 import dev.siaga.lab.scale.SimulatedPatroni;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;

@@ -7,14 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.app.WholeOperator;
-import dev.siaga.city.PatroniMembers;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Place;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.WrittenObjects;
-import dev.siaga.rules.failover.Permit;
+import dev.siaga.patroni.PatroniMembers;
+import dev.siaga.patroni.PatroniParts;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.traffic.SliceManifest.Family;
 import dev.siaga.traffic.Slices.Entrance;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -203,7 +204,7 @@ class SlicesIT extends SliceScenario {
             }
         };
 
-        new TrafficSlices(slices, names(), members).follow(jakarta);
+        new TrafficSlices(slices, names(), PatroniParts.with(members)).follow(jakarta);
 
         assertEquals(stay, told(entrance.name()).contains("10.10.0.1"));
     }

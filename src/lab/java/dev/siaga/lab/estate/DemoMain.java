@@ -30,6 +30,10 @@ public final class DemoMain {
 
     private static final double AIM_SECONDS = 22;
     private static final long MEMORY_MEBIBYTES = 6 * 1024;
+
+    /** Percona's operator adds a pgBackRest repository to each city, and more containers to each member. */
+    private static final long MEMORY_MEBIBYTES_WITH_PERCONA = 8 * 1024;
+
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private final RunningEstate running;
@@ -106,6 +110,7 @@ public final class DemoMain {
         var dual = running.judges().probe().dualWriterMillis();
         var first = seconds(recovered.getFirst());
         var maker = running.estate().maker();
+        long allowed = maker.name().equals("percona") ? MEMORY_MEBIBYTES_WITH_PERCONA : MEMORY_MEBIBYTES;
         var verdict = new Verdict("power-cut");
         if (maker != Maker.MANIFESTS) {
             verdict.tell("who made the databases", "maker", maker.name());
@@ -150,8 +155,8 @@ public final class DemoMain {
                         "memory of all three cities, MiB",
                         "memory_mib",
                         memory,
-                        "at most " + MEMORY_MEBIBYTES,
-                        memory <= MEMORY_MEBIBYTES)
+                        "at most " + allowed,
+                        memory <= allowed)
                 .expect("primary", "primary", primary, "not " + LOST, !primary.equals(LOST));
         City.ALL.forEach(
                 city -> verdict.tell(city + " is", city.name(), running.estate().role(city)));

@@ -8,8 +8,8 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.quorum.QuorumDocuments;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Receipts;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.SyncStandbySet;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -113,7 +113,7 @@ public final class Policies {
     boolean commitsWait(boolean wanted) {
         return lab.powered().stream()
                 .findFirst()
-                .map(city -> record(city).map(EpochRecord::receipts).orElse(Receipts.NONE))
+                .map(city -> record(city).map(EpochRecord::syncStandbys).orElse(SyncStandbySet.NONE))
                 .filter(now -> now.waits() == wanted)
                 .filter(now -> now.members().values().stream()
                                 .filter(members -> !members.isEmpty())

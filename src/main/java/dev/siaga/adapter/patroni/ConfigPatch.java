@@ -2,7 +2,7 @@ package dev.siaga.adapter.patroni;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Observation;
 import java.util.Optional;
 
 /**
@@ -33,7 +33,7 @@ public sealed interface ConfigPatch {
     }
 
     /** Take back what {@link #closeWrites} did; of what somebody else has opened meanwhile only the note is left. */
-    static ConfigPatch openWrites(Evidence.Writes now) {
+    static ConfigPatch openWrites(Observation.Writes now) {
         return new OpenWrites(now);
     }
 
@@ -98,11 +98,11 @@ public sealed interface ConfigPatch {
         }
     }
 
-    record OpenWrites(Evidence.Writes now) implements ConfigPatch {
+    record OpenWrites(Observation.Writes now) implements ConfigPatch {
         @Override
         public ObjectNode document() {
             ObjectNode document = JsonNodeFactory.instance.objectNode();
-            if (now == Evidence.Writes.CLOSED) {
+            if (now == Observation.Writes.CLOSED) {
                 document.putObject("postgresql").putObject("parameters").putNull("default_transaction_read_only");
             }
             return document.putNull("siaga");

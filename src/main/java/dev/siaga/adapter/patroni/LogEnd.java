@@ -1,7 +1,7 @@
 package dev.siaga.adapter.patroni;
 
 import dev.siaga.adapter.wire.Fields;
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package dev.siaga.adapter.patroni;
 
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.siaga.adapter.patroni;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Observation;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,7 +82,7 @@ final class Parsing {
                 answer.object("slots").map(Fields::names).map(Set::copyOf).orElse(Set.of()),
                 writes(answer),
                 awaited(answer),
-                new Evidence.Scripts(script(answer, "before_stop"), script(answer, "pre_promote")));
+                new Observation.Scripts(script(answer, "before_stop"), script(answer, "pre_promote")));
     }
 
     /** A program that Patroni waits for. */
@@ -92,8 +92,8 @@ final class Parsing {
                 .filter(command -> !command.isBlank());
     }
 
-    private static Evidence.Awaited awaited(Fields answer) {
-        return new Evidence.Awaited(
+    private static Observation.SyncStandbyNames awaited(Fields answer) {
+        return new Observation.SyncStandbyNames(
                 parameter(answer, "synchronous_standby_names").filter(names -> !names.isBlank()),
                 answer.has(ConfigPatch.RECEIPTS),
                 answer.word("synchronous_mode")
@@ -108,14 +108,14 @@ final class Parsing {
                 .flatMap(parameters -> parameters.word(name));
     }
 
-    private static Evidence.Writes writes(Fields answer) {
+    private static Observation.Writes writes(Fields answer) {
         boolean closed = parameter(answer, "default_transaction_read_only")
                 .filter(word -> ON.contains(word.toLowerCase(Locale.ROOT)))
                 .isPresent();
         boolean marked = answer.has("siaga");
         return closed
-                ? marked ? Evidence.Writes.CLOSED : Evidence.Writes.CLOSED_BY_OTHERS
-                : marked ? Evidence.Writes.REOPENED : Evidence.Writes.OPEN;
+                ? marked ? Observation.Writes.CLOSED : Observation.Writes.CLOSED_BY_OTHERS
+                : marked ? Observation.Writes.REOPENED : Observation.Writes.OPEN;
     }
 
     static List<HistoryEntry> history(byte[] body) {

@@ -1,6 +1,6 @@
 package dev.siaga.adapter.patroni;
 
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Observation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,9 +21,9 @@ public record PatroniConfig(
         boolean failsafeMode,
         Optional<StandbyCluster> standbyCluster,
         Set<String> slots,
-        Evidence.Writes writes,
-        Evidence.Awaited awaited,
-        Evidence.Scripts scripts) {
+        Observation.Writes writes,
+        Observation.SyncStandbyNames awaited,
+        Observation.Scripts scripts) {
 
     public PatroniConfig {
         slots = Set.copyOf(slots);

@@ -1,8 +1,8 @@
 package dev.siaga.adapter.patroni;
 
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.PromotionCover;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.PromotionProtection;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.Longer;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,25 +42,30 @@ public final class PatroniFence {
         Duration retry = Longer.of(retryTimeout, LEAST_RETRY_TIMEOUT);
         Duration loop = Longer.of(wait, retry.multipliedBy(direct ? 2 : 1));
         Duration renewal = retry.multipliedBy(direct ? 3 : 1);
-        return new Timing.LockTiming(Longer.of(ttl, LEAST_TTL), wait, retry, loop.plus(retry).plus(renewal));
+        return new Timing.LockTiming(
+                Longer.of(ttl, LEAST_TTL), wait, retry, loop.plus(retry).plus(renewal));
     }
 
     /** Judges by Patroni's configuration; what an immediate stop takes is part of the grace. */
-    public static PromotionCover promotionProtection(Evidence evidence, Timing timing) {
+    public static PromotionProtection promotionProtection(Observation observation, Timing timing) {
         if (timing.watchdogRequired()) {
-            return new PromotionCover.Watchdog();
+            return new PromotionProtection.Watchdog();
         }
-        if (evidence.settings().isEmpty()) {
-            return new PromotionCover.Unknown();
+        if (observation.settings().isEmpty()) {
+            return new PromotionProtection.Unknown();
         }
-        Duration most = timing.fenceGrace(evidence).minus(timing.stopMargin()).minus(HOOKS_TURN);
-        Optional<Duration> after = evidence.settings()
+        Duration most =
+                timing.fenceGrace(observation).minus(timing.stopMargin()).minus(HOOKS_TURN);
+        Optional<Duration> after = observation
+                .settings()
                 .flatMap(settings -> settings.scripts().prePromote())
                 .map(HOOK::matcher)
                 .filter(Matcher::find)
                 .map(found -> Duration.ofSeconds(Long.parseLong(found.group(1))));
-        return after.<PromotionCover>map(time -> time.compareTo(most) > 0 ? new PromotionCover.TooSlow(time, most) : new PromotionCover.Hook(time))
-                .orElseGet(() -> new PromotionCover.NoHook(most));
+        return after.<PromotionProtection>map(time -> time.compareTo(most) > 0
+                        ? new PromotionProtection.TooSlow(time, most)
+                        : new PromotionProtection.Hook(time))
+                .orElseGet(() -> new PromotionProtection.NoHook(most));
     }
 
     /**
@@ -68,7 +73,7 @@ public final class PatroniFence {
      *
      * @param place where a setting is to be changed so that nobody undoes it, such as " in spec.patroni"; empty if in Patroni itself
      */
-    public static Optional<String> fault(Evidence.Settings settings, Timing timing, String place) {
+    public static Optional<String> fault(Observation.Settings settings, Timing timing, String place) {
         if (settings.failsafe()) {
             return Optional.of(
                     "Patroni's failsafe_mode is on, so it stays primary without its lock: set failsafe_mode: false"

@@ -1,17 +1,51 @@
 package dev.siaga.adapter.patroni;
 
-import dev.siaga.rules.failover.EngineTraits;
-import dev.siaga.rules.failover.Member;
-import dev.siaga.rules.failover.Member.State;
+import dev.siaga.rules.failover.model.EngineTraits;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Member.State;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.PromotionProtection;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Patroni in the terms of the rules. */
-public final class PatroniTraits {
-    /** A WAL sender that doesn't end can hold up a demotion, so that gets the most time. */
-    public static final EngineTraits TRAITS = new EngineTraits("Patroni", Duration.ofSeconds(20), Duration.ofSeconds(10), Duration.ofSeconds(10));
+public final class PatroniTraits implements EngineTraits {
+    public static final EngineTraits TRAITS = new PatroniTraits();
 
     private PatroniTraits() {}
+
+    @Override
+    public String name() {
+        return "Patroni";
+    }
+
+    @Override
+    public Duration demotionTimeout() {
+        return Duration.ofSeconds(20);
+    }
+
+    @Override
+    public Duration configurationTimeout() {
+        return Duration.ofSeconds(10);
+    }
+
+    @Override
+    public Duration promotionTimeout() {
+        return Duration.ofSeconds(10);
+    }
+
+    @Override
+    public PromotionProtection promotionProtection(Observation seen, Timing timing) {
+        return PatroniFence.promotionProtection(seen, timing);
+    }
+
+    @Override
+    public boolean overwritesSyncStandbyNames(String operator) {
+        return Maker.of(operator)
+                .filter(maker -> maker.moves() != Maker.Moves.BY_PATRONI)
+                .isPresent();
+    }
 
     /** A member for which Patroni reports another state than "running". */
     public static Member.Stopped stopped(String name, String reported, Optional<Member.Role> role, boolean writes) {

@@ -3,7 +3,7 @@ package dev.siaga.adapter.patroni;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;

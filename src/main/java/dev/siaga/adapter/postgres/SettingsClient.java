@@ -2,7 +2,7 @@ package dev.siaga.adapter.postgres;
 
 import dev.siaga.adapter.wire.KeptClients;
 import dev.siaga.adapter.wire.Reach;
-import dev.siaga.rules.failover.CommitSettings;
+import dev.siaga.rules.failover.model.CommitSettings;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;

@@ -25,8 +25,7 @@ public final class RestClients {
                 .register((ClientRequestFilter) RestClients::resolve)
                 // Comes after what a configuration of TLS says of it.
                 .httpClientOptionsCustomizer(options -> options.setSslHandshakeTimeout(handshake.toMillis())
-                        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
-                        .setSslEngineOptions(new ChaChaFirst()))
+                        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS))
                 .connectTimeout(connectTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .readTimeout(request.toMillis(), TimeUnit.MILLISECONDS)
                 .followRedirects(false)

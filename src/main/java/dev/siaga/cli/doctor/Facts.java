@@ -1,6 +1,6 @@
 package dev.siaga.cli.doctor;
 
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

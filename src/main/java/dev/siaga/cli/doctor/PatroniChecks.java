@@ -1,8 +1,8 @@
 package dev.siaga.cli.doctor;
 
 import dev.siaga.adapter.patroni.PatroniFence;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ final class PatroniChecks {
         List<Finding> findings = new ArrayList<>();
         Timing policy = facts.timing();
         Facts.Owner owner = facts.owner();
-        Stream.<Function<Timing, Evidence.Settings>>of(
+        Stream.<Function<Timing, Observation.Settings>>of(
                         timing -> sole(timing.lock(), settings.paused(), false),
                         timing -> sole(timing.lock(), false, settings.failsafe()),
                         _ -> sole(settings.timing(), false, false))
@@ -58,8 +58,8 @@ final class PatroniChecks {
                                         .apply("synchronous_mode: true, where another member can always keep up")));
     }
 
-    private static Evidence.Settings sole(Timing.LockTiming timing, boolean paused, boolean failsafe) {
-        return new Evidence.Settings(timing, paused, failsafe, Optional.empty(), Duration.ZERO, Optional.empty());
+    private static Observation.Settings sole(Timing.LockTiming timing, boolean paused, boolean failsafe) {
+        return new Observation.Settings(timing, paused, failsafe, Optional.empty(), Duration.ZERO, Optional.empty());
     }
 
     private static List<Finding> rewind(Facts.Settings settings, Facts.Owner owner) {
@@ -187,7 +187,7 @@ final class PatroniChecks {
         if (member.version().isEmpty()) {
             return List.of(Finding.unknown(check, member.name() + " has not said which Patroni it runs"));
         }
-        var only = new Evidence.Settings(
+        var only = new Observation.Settings(
                 PatroniFence.timing(Duration.ZERO, Duration.ZERO, Duration.ZERO),
                 false,
                 false,
@@ -196,7 +196,9 @@ final class PatroniChecks {
                 member.version());
         Duration none = Duration.ZERO;
         var bound = new Timing(none, none, none, only.timing(), false, none, none, none, none, none);
-        return PatroniFence.fault(only, bound, "").map(fault -> Finding.told(check, member.name() + ": " + fault)).stream()
+        return PatroniFence.fault(only, bound, "")
+                .map(fault -> Finding.told(check, member.name() + ": " + fault))
+                .stream()
                 .toList();
     }
 }

@@ -1,14 +1,14 @@
 package dev.siaga.incident.cause;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.rules.failover.Evidence;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Reason;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Standstill;
-import dev.siaga.rules.failover.Synchrony;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.BlockedOnHuman;
+import dev.siaga.rules.failover.sync.SyncReplicationStatus;
 import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Situation;
@@ -67,7 +67,7 @@ final class EstateCauses {
 
     /** Without a majority this city sees only itself: with its own database dead as well, nothing is seen that works. */
     private static Situation situation(Snapshot seen) {
-        return seen.evidence() instanceof Evidence.Observed own
+        return seen.observation() instanceof Observation.Observed own
                         && own.furthest().isEmpty()
                 ? Situation.THREE_CITIES_DOWN
                 : Situation.TWO_OF_THREE_CITIES_DOWN;
@@ -79,7 +79,7 @@ final class EstateCauses {
 
     /** A city that is made anew has an incident already: that of the failover, or of its lag. */
     static Optional<Cause> fence(EstateKey estate, Snapshot seen) {
-        return seen.unsound()
+        return seen.ineligibleReason()
                 .filter(_ -> !(seen.permit() instanceof Permit.Recloning))
                 .map(why -> cause(
                         estate,
@@ -116,8 +116,8 @@ final class EstateCauses {
 
     /** Known in the primary's city alone. */
     static Optional<Cause> commits(EstateKey estate, Snapshot seen) {
-        return Synchrony.lacking(seen)
-                .map(how -> how instanceof Synchrony.TooFew
+        return SyncReplicationStatus.lacking(seen)
+                .map(how -> how instanceof SyncReplicationStatus.TooFew
                         ? commits(
                                 estate,
                                 seen,
@@ -167,7 +167,7 @@ final class EstateCauses {
     }
 
     static Optional<Cause> held(EstateKey estate, Snapshot seen, FailoverDecision decision) {
-        return switch (Standstill.of(seen, decision)) {
+        return switch (BlockedOnHuman.of(seen, decision)) {
             case NOTHING -> Optional.empty();
             case GUARD ->
                 Optional.of(held(

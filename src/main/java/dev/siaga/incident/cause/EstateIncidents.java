@@ -2,9 +2,9 @@ package dev.siaga.incident.cause;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Standstill;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.BlockedOnHuman;
 import dev.siaga.rules.incident.Cause;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -48,13 +48,13 @@ public class EstateIncidents {
                 silentAfter,
                 now);
         Optional<Cause> held = EstateCauses.held(name, seen, decision);
-        Duration patience = patience(Standstill.of(seen, decision));
+        Duration patience = patience(BlockedOnHuman.of(seen, decision));
         EstateCauses.heldKeys(name, seen)
                 .forEach(key -> causes.follow(
                         estate, key, held.filter(cause -> cause.key().equals(key)), patience, now));
     }
 
-    private Duration patience(Standstill standstill) {
+    private Duration patience(BlockedOnHuman standstill) {
         return switch (standstill) {
             case NOTHING, WRITES -> silentAfter;
             case WRITES_BY_POLICY -> Duration.ZERO;

@@ -3,8 +3,8 @@ package dev.siaga.incident.cause;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.incident.desk.CauseReporter;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Situation;
@@ -32,7 +32,7 @@ public class FailoverIncidents {
     private static final String INEXACT = "for its members show only in which segment that ended";
 
     private final CauseReporter reporter;
-    private final Map<EstateKey, List<Move>> known = new ConcurrentHashMap<>();
+    private final Map<EstateKey, List<PrimaryChange>> known = new ConcurrentHashMap<>();
 
     FailoverIncidents(CauseReporter reporter) {
         this.reporter = reporter;
@@ -45,11 +45,11 @@ public class FailoverIncidents {
     public void declare(
             EstateRuntime estate,
             int newest,
-            Function<Move, Optional<String>> recorded,
-            Function<Move, Optional<String>> traceOf,
+            Function<PrimaryChange, Optional<String>> recorded,
+            Function<PrimaryChange, Optional<String>> traceOf,
             Duration recoveryTime,
             Instant now) {
-        Function<Move, Optional<Cause>> causeOf =
+        Function<PrimaryChange, Optional<Cause>> causeOf =
                 move -> cause(estate.key(), estate.self(), move, traceOf.apply(move), recoveryTime, now);
         estate.memory()
                 .untilTheEnd(this, () -> tell(estate, newest, recorded, causeOf, now), () -> forget(estate.key()));
@@ -58,31 +58,31 @@ public class FailoverIncidents {
     private void tell(
             EstateRuntime estate,
             int newest,
-            Function<Move, Optional<String>> recorded,
-            Function<Move, Optional<Cause>> causeOf,
+            Function<PrimaryChange, Optional<String>> recorded,
+            Function<PrimaryChange, Optional<Cause>> causeOf,
             Instant now) {
-        List<Move> moves = estate.reading().moves();
-        List<Move> before = known.put(estate.key(), moves);
+        List<PrimaryChange> moves = estate.reading().moves();
+        List<PrimaryChange> before = known.put(estate.key(), moves);
         if (moves.equals(before)) {
             return;
         }
         forget(estate.key(), before, moves);
         String namespace = estate.key().namespace();
-        for (Move move : moves.stream().limit(newest).toList()) {
+        for (PrimaryChange move : moves.stream().limit(newest).toList()) {
             String key = causeKey(estate.key(), move);
             recorded.apply(move)
                     .ifPresentOrElse(
                             name -> reporter.recall(namespace, key, name),
                             () -> causeOf.apply(move).ifPresent(cause -> reporter.declare(namespace, cause)));
         }
-        for (Move move : moves) {
+        for (PrimaryChange move : moves) {
             observation(estate.self(), move)
                     .ifPresent(text -> reporter.observe(namespace, causeKey(estate.key(), move), text, now));
         }
     }
 
     /** The incident of a move, as soon as it is declared. */
-    public Optional<String> nameOf(EstateKey estate, Move move) {
+    public Optional<String> nameOf(EstateKey estate, PrimaryChange move) {
         return among(known.getOrDefault(estate, List.of()), move)
                 ? reporter.incidentOf(estate.namespace(), causeKey(estate, move))
                 : Optional.empty();
@@ -93,20 +93,25 @@ public class FailoverIncidents {
     }
 
     /** A quorum that was set back, or emptied, gives an epoch again: that is another failover, which has no incident yet. */
-    private void forget(EstateKey estate, List<Move> before, List<Move> now) {
-        Objects.requireNonNullElse(before, List.<Move>of()).stream()
+    private void forget(EstateKey estate, List<PrimaryChange> before, List<PrimaryChange> now) {
+        Objects.requireNonNullElse(before, List.<PrimaryChange>of()).stream()
                 .filter(old -> !among(now, old))
                 .forEach(gone -> reporter.forget(estate.namespace(), causeKey(estate, gone)));
     }
 
-    private static boolean among(List<Move> moves, Move move) {
+    private static boolean among(List<PrimaryChange> moves, PrimaryChange move) {
         return moves.stream()
                 .anyMatch(other -> move.is(other.epoch(), other.startedAt().toString()));
     }
 
     /** What a move means, if it is a failover to this city that ended a moment ago. A planned move is no incident. */
     static Optional<Cause> cause(
-            EstateKey estate, City self, Move move, Optional<String> trace, Duration recoveryTime, Instant now) {
+            EstateKey estate,
+            City self,
+            PrimaryChange move,
+            Optional<String> trace,
+            Duration recoveryTime,
+            Instant now) {
         if (!failover(self, move) || move.completedAt().orElseThrow().plus(NEWS).isBefore(now)) {
             return Optional.empty();
         }
@@ -125,23 +130,23 @@ public class FailoverIncidents {
     }
 
     /** An unplanned move to this city that has ended. */
-    public static boolean failover(City self, Move move) {
+    public static boolean failover(City self, PrimaryChange move) {
         return move.failover() && move.completedAt().isPresent() && self.equals(move.to());
     }
 
-    private static String from(Move move) {
+    private static String from(PrimaryChange move) {
         return move.from().map(City::name).orElseThrow();
     }
 
-    private static String causeKey(EstateKey estate, Move move) {
+    private static String causeKey(EstateKey estate, PrimaryChange move) {
         return "failover/%s/%d".formatted(estate.policy(), move.epoch());
     }
 
     /** What the old primary alone had, once it has come back and told; one move always tells it in the same words. */
-    static Optional<String> observation(City self, Move move) {
+    static Optional<String> observation(City self, PrimaryChange move) {
         if (failover(self, move)
                 && move.transactions().filter(lost -> lost.count() > 0).isPresent()) {
-            Move.Transactions lost = move.transactions().get();
+            PrimaryChange.Transactions lost = move.transactions().get();
             return Optional.of(
                     "%s alone had committed %d transactions%s: %s. Its WAL is kept; kubectl siaga lost --epoch %d lists them there"
                             .formatted(from(move), lost.count(), whose(move), lost.rows(), move.epoch()));
@@ -173,11 +178,11 @@ public class FailoverIncidents {
                 });
     }
 
-    private static String whose(Move move) {
+    private static String whose(PrimaryChange move) {
         return move.synchronous() ? " (acknowledged only if their commits did not wait for other cities)" : "";
     }
 
-    private static String committed(Move move) {
+    private static String committed(PrimaryChange move) {
         String from = move.lastCommit().map(Instant::toString).orElse("an unknown time");
         String until = move.divergedUntil().map(Instant::toString).orElse("an unknown time");
         return "what it committed after %s until %s, by its own clock".formatted(from, until);
@@ -187,7 +192,7 @@ public class FailoverIncidents {
         return unknown.atMost().orElse(unknown.atLeast());
     }
 
-    private static String summary(Move move, Duration recoveryTime, boolean late) {
+    private static String summary(PrimaryChange move, Duration recoveryTime, boolean late) {
         return "%s; writes were possible again after %.1f s, %s the objective of %d s; %s; epoch %d"
                 .formatted(
                         move.reason(),
@@ -198,7 +203,7 @@ public class FailoverIncidents {
                         move.epoch());
     }
 
-    private static String lost(Move move) {
+    private static String lost(PrimaryChange move) {
         if (move.synchronous() && !move.reported()) {
             return "what was lost isn't known until %s is back: no acknowledged write, if commits waited for other cities until the end"
                     .formatted(from(move));

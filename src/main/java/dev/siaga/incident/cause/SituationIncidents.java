@@ -2,7 +2,7 @@ package dev.siaga.incident.cause;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.incident.cause.Situations.Row;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.Snapshot;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.siaga.incident.cause;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.ReplicationView;
-import dev.siaga.rules.failover.Beacon;
-import dev.siaga.rules.failover.EpochRecord;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.watch.CityFindings;
@@ -30,11 +30,11 @@ record Situations(
         List<City> cities,
         City primary,
         boolean primaryRuns,
-        Map<City, Beacon> beacons,
+        Map<City, Heartbeat> beacons,
         Map<City, CityTraffic> traffic,
         Map<City, CityFindings> findings,
         Map<City, Finding> replication,
-        Optional<Move> lastMove) {
+        Optional<PrimaryChange> lastMove) {
     /** Within this time after a failover the loss of the city that was primary is told by the failover's own incident. */
     private static final Duration NEWS = Duration.ofHours(1);
 
@@ -66,12 +66,12 @@ record Situations(
     private static Situations of(EstateRuntime estate, Snapshot seen, Quorum.Reachable quorum, EpochRecord epoch) {
         Map<City, CityFindings> findings = estate.reading().findings();
         Map<City, Finding> replication = new HashMap<>();
-        quorum.beacons()
-                .forEach((city, beacon) -> replication.put(
+        quorum.heartbeats()
+                .forEach((city, heartbeat) -> replication.put(
                         city,
                         ReplicationView.of(
                                         estate,
-                                        beacon,
+                                        heartbeat,
                                         findings.getOrDefault(city, CityFindings.NONE)
                                                 .streaming())
                                 .finding()));
@@ -81,7 +81,7 @@ record Situations(
                 seen.estate().cities(),
                 quorum.holder().map(Quorum.Holder::city).orElse(epoch.city()),
                 quorum.holderWrites(),
-                quorum.beacons(),
+                quorum.heartbeats(),
                 estate.reading().traffic(),
                 findings,
                 replication,
@@ -98,10 +98,10 @@ record Situations(
 
     /** Why a city counts as down; empty when it doesn't. */
     Optional<String> down(City city) {
-        Beacon beacon = beacons.get(city);
-        return beacon == null
+        Heartbeat heartbeat = beacons.get(city);
+        return heartbeat == null
                 ? Optional.of("is not heard of")
-                : beacon.healthy() == 0 ? Optional.of("has no database that runs") : Optional.empty();
+                : heartbeat.healthy() == 0 ? Optional.of("has no database that runs") : Optional.empty();
     }
 
     List<City> down() {

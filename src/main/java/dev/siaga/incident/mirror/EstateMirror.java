@@ -14,7 +14,7 @@ import dev.siaga.quorum.IncidentStore.Held;
 import dev.siaga.quorum.IncidentStore.Reading;
 import dev.siaga.quorum.MirrorDocuments.Body;
 import dev.siaga.quorum.MirrorDocuments.Head;
-import dev.siaga.rules.failover.Quorum;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.incident.Keeping;
 import dev.siaga.rules.incident.Presence;
 import dev.siaga.rules.words.City;
@@ -75,15 +75,6 @@ public final class EstateMirror {
         return everRead;
     }
 
-    /** Whether no incident is open here, and the quorum had none so short a time ago. */
-    boolean seenEmptyWithin(Duration time) {
-        return silence.isEmpty()
-                && System.nanoTime() - lookedAt < time.toNanos()
-                && heads.isEmpty()
-                && reading.claims().isEmpty()
-                && locals.all().values().stream().allMatch(Origin::ended);
-    }
-
     /** Why the quorum's last answer didn't come. */
     Optional<String> silence() {
         return silence;
@@ -133,7 +124,7 @@ public final class EstateMirror {
         presence = estate.snapshot(Instant.now()).quorum() instanceof Quorum.Reachable quorum
                 ? presence.seen(
                         names(estate.estate().cities()),
-                        Set.copyOf(names(quorum.beacons().keySet())),
+                        Set.copyOf(names(quorum.heartbeats().keySet())),
                         since)
                 : presence.unanswered();
         everRead = true;

@@ -122,13 +122,9 @@ public class IncidentMirror {
         });
     }
 
-    /** Of many estates, those without an open incident are read less often. */
     private List<EstateKey> due() {
-        Duration quiet = estates.crowd().stretched(EVERY).minus(EVERY);
-        return mirrors.values().stream()
-                .filter(mirror -> !mirror.seenEmptyWithin(quiet))
-                .map(mirror -> mirror.estate().key())
-                .toList();
+
+        return mirrors.values().stream().map(mirror -> mirror.estate().key()).toList();
     }
 
     private void follow(EstateRuntime estate) {

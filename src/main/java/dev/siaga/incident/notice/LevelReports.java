@@ -5,11 +5,11 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.operator.Announcer;
-import dev.siaga.rules.failover.Quorum;
-import dev.siaga.rules.failover.Readiness;
-import dev.siaga.rules.failover.ReadinessCourse;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Speaker;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.level.DebouncedAlertLevel;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.Coordinator;
 import dev.siaga.rules.incident.LevelChange;
 import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SiagaLevel;
@@ -41,9 +41,9 @@ public class LevelReports {
     }
 
     public void report(FailoverPolicy policy, EstateRuntime estate, Snapshot seen) {
-        ReadinessCourse before =
-                estate.readiness().course().orElseGet(() -> remembered(policy, Readiness.of(seen), seen.now()));
-        ReadinessCourse now = before.seen(seen, calmAfter);
+        DebouncedAlertLevel before =
+                estate.readiness().course().orElseGet(() -> remembered(policy, AlertLevel.of(seen), seen.now()));
+        DebouncedAlertLevel now = before.seen(seen, calmAfter);
         estate.readiness().tell(now);
         LevelChange change = change(estate.key(), seen, before.told().level(), now);
         if (change.level() != change.before()) {
@@ -54,18 +54,18 @@ public class LevelReports {
     }
 
     /** After a restart only what has changed since is news. */
-    private static ReadinessCourse remembered(FailoverPolicy policy, Readiness seen, Instant now) {
+    private static DebouncedAlertLevel remembered(FailoverPolicy policy, AlertLevel seen, Instant now) {
         Optional<FailoverPolicyStatus> status = Optional.ofNullable(policy.getStatus());
-        return ReadinessCourse.at(
+        return DebouncedAlertLevel.at(
                 status.flatMap(s -> SiagaLevel.of(s.level())
-                                .map(level -> new Readiness(
+                                .map(level -> new AlertLevel(
                                         level,
                                         Optional.ofNullable(s.levelReasons()).orElse(List.of()))))
                         .orElse(seen),
                 now);
     }
 
-    private static LevelChange change(EstateKey estate, Snapshot seen, SiagaLevel before, ReadinessCourse now) {
+    private static LevelChange change(EstateKey estate, Snapshot seen, SiagaLevel before, DebouncedAlertLevel now) {
         return new LevelChange(
                 estate.namespace(),
                 estate.policy(),
@@ -100,7 +100,7 @@ public class LevelReports {
     /** One city for all; without a quorum each for itself, for it can't know who else does. */
     private static boolean speaks(Snapshot seen) {
         return seen.quorum() instanceof Quorum.Unreachable
-                || Speaker.of(seen.estate(), seen.quorum())
+                || Coordinator.of(seen.estate(), seen.quorum())
                         .filter(seen.self()::equals)
                         .isPresent();
     }

@@ -1,10 +1,10 @@
 package dev.siaga.primacy.trace;
 
 import dev.siaga.adapter.tracing.Passage;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Stage;
-import dev.siaga.rules.failover.Stage.Part;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.report.TraceStage;
+import dev.siaga.rules.failover.report.TraceStage.Part;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,8 +30,8 @@ final class MoveCourse {
      * @param vacant since when no city has held primacy, where none does
      * @param moves the estate's history, newest first
      */
-    record Sight(Instant now, Optional<Stage> stage, Optional<Instant> vacant, List<Move> moves) {
-        Optional<Move> latest() {
+    record Sight(Instant now, Optional<TraceStage> stage, Optional<Instant> vacant, List<PrimaryChange> moves) {
+        Optional<PrimaryChange> latest() {
             return MoveCourse.latest(moves);
         }
     }
@@ -41,18 +41,18 @@ final class MoveCourse {
      *
      * @param whole whether it is the span that the others hang on
      */
-    record Told(Move move, Passage passage, boolean whole) {}
+    record Told(PrimaryChange move, Passage passage, boolean whole) {}
 
     /** What the whole tells beside what the quorum has of it. */
     interface Context {
-        boolean expectsIncident(Move move);
+        boolean expectsIncident(PrimaryChange move);
 
-        Optional<String> incident(Move move);
+        Optional<String> incident(PrimaryChange move);
 
         Duration recoveryTime();
     }
 
-    private record Leg(Stage stage, Instant from, Instant to) {}
+    private record Leg(TraceStage stage, Instant from, Instant to) {}
 
     private record Led(City to, Instant at) {}
 
@@ -77,13 +77,13 @@ final class MoveCourse {
     }
 
     /** The move that is under way, as far as the quorum knows of it. */
-    Optional<Move> underway(List<Move> moves) {
+    Optional<PrimaryChange> underway(List<PrimaryChange> moves) {
         return latest(moves)
                 .filter(move -> settled.filter(epoch -> move.epoch() > epoch).isPresent());
     }
 
     /** An adoption comes from nowhere, and moves nothing. */
-    private static Optional<Move> latest(List<Move> moves) {
+    private static Optional<PrimaryChange> latest(List<PrimaryChange> moves) {
         return moves.stream().filter(move -> move.from().isPresent()).findFirst();
     }
 
@@ -93,7 +93,7 @@ final class MoveCourse {
                 .map(move -> move.completedAt().isEmpty() ? move.epoch() - 1 : move.epoch())
                 .orElse(0L)));
         enter(sight);
-        Optional<Move> move = underway(sight.moves());
+        Optional<PrimaryChange> move = underway(sight.moves());
         if (move.isEmpty()) {
             if (sight.stage().isEmpty()) {
                 settle(settled.get());
@@ -109,7 +109,7 @@ final class MoveCourse {
 
     private void enter(Sight sight) {
         vacant = vacant.or(sight::vacant);
-        Optional<Stage> before = underway.map(Leg::stage);
+        Optional<TraceStage> before = underway.map(Leg::stage);
         if (!before.equals(sight.stage())) {
             stageChangedAt = sight.now();
             underway.ifPresent(leg -> legs.add(new Leg(leg.stage(), leg.from(), sight.now())));
@@ -117,11 +117,11 @@ final class MoveCourse {
         }
     }
 
-    private Part part(Move move) {
+    private Part part(PrimaryChange move) {
         return self.equals(move.to()) ? Part.NEW : move.from().equals(Optional.of(self)) ? Part.OLD : Part.OTHER;
     }
 
-    private List<Told> stages(Move move) {
+    private List<Told> stages(PrimaryChange move) {
         List<Told> told = legs.stream()
                 .filter(leg -> leg.stage().toldBy(part(move)))
                 .map(leg -> told(move, leg.stage().word(), leg.from(), leg.to()))
@@ -130,7 +130,7 @@ final class MoveCourse {
         return told;
     }
 
-    private List<Told> traffic(Move move, Sight sight) {
+    private List<Told> traffic(PrimaryChange move, Sight sight) {
         Optional<Led> there = led.filter(l -> l.to().equals(move.to()) && !trafficTold);
         trafficTold |= there.isPresent();
         if (trafficTold && sight.stage().isEmpty()) {
@@ -141,7 +141,7 @@ final class MoveCourse {
     }
 
     /** Told when nothing of it is missing any more, or enough time was given. */
-    private List<Told> whole(Move move, Sight sight, Context context) {
+    private List<Told> whole(PrimaryChange move, Sight sight, Context context) {
         Instant completed = move.completedAt().orElseThrow();
         Optional<String> incident = context.incident(move);
         boolean named = !context.expectsIncident(move) || incident.isPresent();
@@ -171,7 +171,7 @@ final class MoveCourse {
     }
 
     /** The city that was primary tells what it alone had with the stages in which it comes back. */
-    private Told told(Move move, String name, Instant from, Instant to) {
+    private Told told(PrimaryChange move, String name, Instant from, Instant to) {
         Map<String, Object> facts = new HashMap<>(Map.of("siaga.city", self.name()));
         if (part(move) == Part.OLD && move.reported()) {
             facts.putAll(loss(move));
@@ -179,7 +179,7 @@ final class MoveCourse {
         return new Told(move, new Passage(name, from, to, facts), false);
     }
 
-    private static Map<String, Object> loss(Move move) {
+    private static Map<String, Object> loss(PrimaryChange move) {
         return switch (move.loss()) {
             case Loss.Known(long bytes) -> Map.of("siaga.lost_bytes", bytes);
             case Loss.Unknown(long _, OptionalLong _, Optional<Duration> within) ->
@@ -188,7 +188,8 @@ final class MoveCourse {
         };
     }
 
-    private Passage entire(Move move, Instant begun, Instant ended, Optional<String> incident, Context context) {
+    private Passage entire(
+            PrimaryChange move, Instant begun, Instant ended, Optional<String> incident, Context context) {
         boolean planned = move.planned();
         double took = move.tookSeconds().orElseThrow();
         double objective = context.recoveryTime().toMillis() / 1000.0;

@@ -7,11 +7,11 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.Remembered;
 import dev.siaga.incident.cause.FailoverIncidents;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Quorum;
 import dev.siaga.rules.failover.RuleResult;
-import dev.siaga.rules.failover.Snapshot;
-import dev.siaga.rules.failover.Stage;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.TraceStage;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -34,7 +34,7 @@ public class MoveTraces {
     }
 
     /** Where a move is to be found; empty where nobody collects. */
-    public Optional<String> idOf(EstateKey estate, Move move) {
+    public Optional<String> idOf(EstateKey estate, PrimaryChange move) {
         return tracer.on() ? Optional.of(trace(estate, move).traceId()) : Optional.empty();
     }
 
@@ -81,21 +81,18 @@ public class MoveTraces {
                 ? Optional.of(seen.now().minus(q.holderGoneFor()))
                 : Optional.empty();
         return new MoveCourse.Sight(
-                seen.now(),
-                Stage.of(result, won),
-                vacant,
-                estate.reading().moves());
+                seen.now(), TraceStage.of(result, won), vacant, estate.reading().moves());
     }
 
     private static MoveCourse.Context context(EstateRuntime estate, Snapshot seen, FailoverIncidents incidents) {
         return new MoveCourse.Context() {
             @Override
-            public boolean expectsIncident(Move move) {
+            public boolean expectsIncident(PrimaryChange move) {
                 return FailoverIncidents.failover(estate.self(), move);
             }
 
             @Override
-            public Optional<String> incident(Move move) {
+            public Optional<String> incident(PrimaryChange move) {
                 return incidents.nameOf(estate.key(), move);
             }
 
@@ -122,7 +119,7 @@ public class MoveTraces {
         }
     }
 
-    private static MoveTrace trace(EstateKey estate, Move move) {
+    private static MoveTrace trace(EstateKey estate, PrimaryChange move) {
         return new MoveTrace(
                 estate.namespace(),
                 estate.policy(),

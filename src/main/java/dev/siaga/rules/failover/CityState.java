@@ -1,7 +1,20 @@
 package dev.siaga.rules.failover;
 
-import dev.siaga.rules.failover.Quorum.Holder;
-import dev.siaga.rules.failover.Quorum.Reachable;
+import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
+import dev.siaga.rules.failover.eligibility.Unfenced;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Quorum.Holder;
+import dev.siaga.rules.failover.model.Quorum.Reachable;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.standby.UpstreamDown;
+import dev.siaga.rules.failover.switchover.Switchover;
+import dev.siaga.rules.failover.sync.SyncFailover;
 import java.util.Optional;
 
 /**
@@ -83,7 +96,8 @@ public sealed interface CityState {
             return new QuorumOutdated(q);
         }
         return switch (s.permit()) {
-            case Permit.Primary permit when permit.epoch() == h.epoch() ->
+            case Permit.Primary permit
+            when permit.epoch() == h.epoch() ->
                 permit.endedAt(s.now()) ? new Fencing(q, h, permit) : withValidPermit(s, q, h);
             case Permit.Standby permit when permit.epoch() == h.epoch() -> new HandingOver(q, h);
             default -> new EpochAcquired(q, h);
@@ -91,16 +105,16 @@ public sealed interface CityState {
     }
 
     private static CityState withValidPermit(Snapshot s, Reachable q, Holder h) {
-        if (s.evidence() instanceof Evidence.Blind) {
+        if (s.observation() instanceof Observation.Missing) {
             return new PrimaryDown(q, h);
         }
         if (q.openHandover().isPresent()) {
             return new SwitchingOver(q, h);
         }
-        if (s.evidence().standsBy()) {
+        if (s.observation().standsBy()) {
             return new Promoting(q, h);
         }
-        return s.evidence().running(Member.Role.PRIMARY).isPresent() ? new Primary(q, h) : new PrimaryDown(q, h);
+        return s.observation().running(Member.Role.PRIMARY).isPresent() ? new Primary(q, h) : new PrimaryDown(q, h);
     }
 
     private static CityState behindHolder(Snapshot s, Reachable q, Holder h) {
@@ -111,14 +125,17 @@ public sealed interface CityState {
             return new Superseded(h, permit);
         }
         Optional<EpochRecord> current = s.currentRecord(q);
-        if (current.filter(last -> Sealing.isUnderWay(s, q, last)).isPresent()) {
+        if (current.filter(last -> SyncFailover.isUnderWay(s, q, last)).isPresent()) {
             return new PrimarySuspected(q, current.get());
         }
         Estate.Upstream upstream = s.estate().upstreams().get(h.city());
-        if (OtherDatabase.differsHere(s, q) || UpstreamDown.lasts(s, q) || s.evidence().settings().isEmpty() || upstream == null) {
+        if (SystemIdMismatch.differsHere(s, q)
+                || UpstreamDown.lasts(s, q)
+                || s.observation().settings().isEmpty()
+                || upstream == null) {
             return new Detached(q, h);
         }
-        if (!s.evidence().follows(upstream)) {
+        if (!s.observation().follows(upstream)) {
             return new Rejoining(q, h);
         }
         return s.permit().equals(new Permit.Standby(h.epoch())) ? new Standby(q, h) : new BecomingStandby(q, h);
@@ -129,16 +146,17 @@ public sealed interface CityState {
             return new QuorumOutdated(q);
         }
         Optional<EpochRecord> usable =
-                q.epoch().filter(last -> !Unguarded.since(last, s, q) && last.epoch() >= s.highestEpochReported(q));
+                q.epoch().filter(last -> !Unfenced.since(last, s, q) && last.epoch() >= s.highestEpochReported(q));
         if (usable.isEmpty()) {
             return new Adopting(q);
         }
         EpochRecord last = usable.get();
-        if (!PlannedMove.reservesEpoch(q, last) && Sealing.isUnderWay(s, q, last)) {
+        if (!Switchover.reservesEpoch(q, last) && SyncFailover.isUnderWay(s, q, last)) {
             return new PrimarySuspected(q, last);
         }
         // The last holder needn't wait for its own fence: it can only take its own epoch back.
-        boolean fenced = last.city().equals(s.self()) || Fence.remaining(last, q).isZero();
+        boolean fenced =
+                last.city().equals(s.self()) || Fence.remaining(last, q).isZero();
         return fenced ? new Electing(q, last) : new AwaitingFence(q, last);
     }
 }

@@ -3,8 +3,33 @@ package dev.siaga.rules.failover;
 import static dev.siaga.rules.failover.Rules.first;
 import static dev.siaga.rules.failover.Rules.only;
 
-import dev.siaga.rules.failover.Quorum.Holder;
-import dev.siaga.rules.failover.Quorum.Reachable;
+import dev.siaga.rules.failover.eligibility.Adoption;
+import dev.siaga.rules.failover.eligibility.OlderData;
+import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum.Holder;
+import dev.siaga.rules.failover.model.Quorum.Reachable;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.standby.BrokenMember;
+import dev.siaga.rules.failover.standby.CascadeRestart;
+import dev.siaga.rules.failover.standby.DiscardGate;
+import dev.siaga.rules.failover.standby.Following;
+import dev.siaga.rules.failover.standby.Rejoin;
+import dev.siaga.rules.failover.standby.RemovedWal;
+import dev.siaga.rules.failover.standby.StalledStart;
+import dev.siaga.rules.failover.standby.StandbyLeader;
+import dev.siaga.rules.failover.standby.StandbySlot;
+import dev.siaga.rules.failover.standby.UpstreamDown;
+import dev.siaga.rules.failover.switchover.ServicesDown;
+import dev.siaga.rules.failover.switchover.Switchover;
+import dev.siaga.rules.failover.sync.CommitsNotWaiting;
+import dev.siaga.rules.failover.sync.DuplicateApplicationName;
+import dev.siaga.rules.failover.sync.SyncFailover;
+import dev.siaga.rules.failover.sync.SyncStandbySelection;
 import java.util.Optional;
 
 /**
@@ -29,7 +54,7 @@ public final class FailoverDecider {
                 // No city replicates from a primary that hasn't shown the estate's database.
                 .filtered(decision -> UpstreamDown.unlessRisked(s, decision))
                 // Before the gate, so that a dry run makes no copies and asks for no approval.
-                .filtered(decision -> Restraint.hold(s, decision))
+                .filtered(decision -> PauseAndDryRunFilter.hold(s, decision))
                 .filtered(decision -> DiscardGate.apply(s, decision))
                 // Last, because it replaces waits: also those that the two filters before it have made.
                 .filtered(decision -> UpstreamDown.insteadOf(s, decision));
@@ -44,15 +69,15 @@ public final class FailoverDecider {
             case CityState.Promoting(var q, var h) -> promoting(s, q, h);
             case CityState.Primary(var q, var h) -> primary(s, q, h);
             case CityState.PrimaryDown(var q, var h) -> primaryDown(s, q, h);
-            case CityState.SwitchingOver(var q, _) ->
-                protectData(s, q).otherwise("demote-primary", () -> PlannedMove.underway(s, q));
+            case CityState.SwitchingOver(var q, var _) ->
+                protectData(s, q).otherwise("demote-primary", () -> Switchover.underway(s, q));
             case CityState.HandingOver(var q, var h) ->
-                first("wait-for-final-lsn", () -> PlannedMove.awaitFinalLsn(s, q))
-                        .otherwise("hand-over", () -> PlannedMove.handOver(h));
+                first("wait-for-final-lsn", () -> Switchover.awaitFinalLsn(s, q))
+                        .otherwise("hand-over", () -> Switchover.handOver(h));
             case CityState.Fencing(var q, var h, var permit) -> fencing(s, q, h, permit);
             case CityState.Superseded(var h, var permit) -> only("end-permit", () -> Fence.endPermit(h, permit));
             case CityState.PrimarySuspected(var q, var last) ->
-                only("sync-failover", () -> Sealing.decide(s, q, last).orElseThrow());
+                only("sync-failover", () -> SyncFailover.decide(s, q, last).orElseThrow());
             case CityState.AwaitingFence(var q, var last) -> only("wait-for-fence", () -> Fence.await(last, q));
             case CityState.Electing(var q, var last) -> electing(s, q, last);
             case CityState.Detached(var q, var h) -> detached(s, q, h);
@@ -64,25 +89,25 @@ public final class FailoverDecider {
 
     /** A city must not get a permit that it couldn't be fenced by, so the checks of the fence come first. */
     private static Rules epochAcquired(Snapshot s, Reachable q, Holder h) {
-        return first("wait-for-fence-check", () -> Unpromoted.awaitFenceCheck(s))
-                .then("release-if-ineligible", () -> Unpromoted.releaseIfIneligible(s, h))
-                .then("abort-switchover", () -> PlannedMove.abortWithoutPermit(q, h))
+        return first("wait-for-fence-check", () -> Promotion.awaitFenceCheck(s))
+                .then("release-if-ineligible", () -> Promotion.releaseIfIneligible(s, h))
+                .then("abort-switchover", () -> Switchover.abortWithoutPermit(q, h))
                 .then("wait-for-all-cities", () -> QuorumLoss.awaitAllCities(q))
-                .otherwise("write-permit", () -> Unpromoted.writePermit(h));
+                .otherwise("write-permit", () -> Promotion.writePermit(h));
     }
 
     /** The first rules of every state with a valid permit: each moment of delay here can cost data. */
     private static Rules.Builder protectData(Snapshot s, Reachable q) {
-        Optional<EpochRecord> record = q.holdersRecord().filter(_ -> s.evidence() instanceof Evidence.Observed);
-        return first("step-down-if-other-database", () -> record.flatMap(r -> OtherDatabase.toStepDown(s, r)))
+        Optional<EpochRecord> record = q.holdersRecord().filter(_ -> s.observation() instanceof Observation.Observed);
+        return first("step-down-if-other-database", () -> record.flatMap(r -> SystemIdMismatch.toStepDown(s, r)))
                 .then("step-down-if-older-data", () -> record.flatMap(r -> OlderData.toStepDown(s, r)))
                 .then("record-commits-not-waiting", () -> record.flatMap(r -> CommitsNotWaiting.toRecord(s, q, r)));
     }
 
     private static Rules promoting(Snapshot s, Reachable q, Holder h) {
         return protectData(s, q)
-                .then("stop-promotion", () -> Unpromoted.stop(s, q, h))
-                .otherwise("promote", () -> Unpromoted.promote(s, h));
+                .then("stop-promotion", () -> Promotion.stop(s, q, h))
+                .otherwise("promote", () -> Promotion.promote(s, h));
     }
 
     private static Rules primary(Snapshot s, Reachable q, Holder h) {
@@ -90,13 +115,15 @@ public final class FailoverDecider {
         return protectData(s, q)
                 // These three take one step each, so a switchover that waits must not delay them.
                 .then("close-or-open-writes", () -> ServicesDown.writes(s, q, h))
-                .then("record-duplicate-names", () -> record.flatMap(r -> Namesakes.toWriteDown(s, q, r)))
+                .then(
+                        "record-duplicate-names",
+                        () -> record.flatMap(r -> DuplicateApplicationName.toWriteDown(s, q, r)))
                 .then("end-unintended-cascade", () -> CascadeRestart.decide(s, q))
                 // A request of a human comes before a move that Siaga chooses.
-                .then("start-switchover", () -> record.flatMap(r -> PlannedMove.requested(s, q, r)))
+                .then("start-switchover", () -> record.flatMap(r -> Switchover.requested(s, q, r)))
                 .then("move-to-working-services", () -> record.flatMap(r -> ServicesDown.move(s, q, r)))
                 // After both, because a switchover makes commits wait for its target alone.
-                .then("select-sync-standbys", () -> record.flatMap(r -> Receiving.serving(s, q, r)))
+                .then("select-sync-standbys", () -> record.flatMap(r -> SyncStandbySelection.serving(s, q, r)))
                 // Repairs of single replicas are last: they can wait for a human, and writes don't depend on them.
                 .then("allow-rewind", () -> DiscardGate.waitingRewind(s))
                 .then("clone-broken-member", () -> BrokenMember.toClone(s, q))
@@ -114,20 +141,20 @@ public final class FailoverDecider {
     /** The epoch is released only after the fence is proved: other cities rely on that, and don't wait any longer. */
     private static Rules fencing(Snapshot s, Reachable q, Holder h, Permit.Primary permit) {
         return first("wait-until-read-only", () -> Fence.awaitReadOnly(s, permit))
-                .then("finish-switchover", () -> PlannedMove.finishAfterPermit(s, q, permit))
+                .then("finish-switchover", () -> Switchover.finishAfterPermit(s, q, permit))
                 .otherwise("release-epoch", () -> Fence.release(h));
     }
 
     /** Old heartbeats could elect a city that has less. The target of a switchover goes before the ranking. */
     private static Rules electing(Snapshot s, Reachable q, EpochRecord last) {
-        return first("wait-for-heartbeats", () -> Succession.awaitHeartbeats(q))
-                .then("elect-switchover-target", () -> PlannedMove.vacancy(s, q, last))
-                .otherwise("elect-best-candidate", () -> Succession.decide(s, q, last));
+        return first("wait-for-heartbeats", () -> Election.awaitHeartbeats(q))
+                .then("elect-switchover-target", () -> Switchover.vacancy(s, q, last))
+                .otherwise("elect-best-candidate", () -> Election.decide(s, q, last));
     }
 
     /** The two rules that protect this city's data come first: they need no answer from its members. */
     private static Rules detached(Snapshot s, Reachable q, Holder h) {
-        return first("keep-other-database-apart", () -> OtherDatabase.keptApart(s, q, h))
+        return first("keep-other-database-apart", () -> SystemIdMismatch.keptApart(s, q, h))
                 .then("stay-disconnected", () -> UpstreamDown.stayDisconnected(s, q))
                 .otherwise("wait-for-configuration", () -> Following.awaitConfiguration(s, h));
     }
@@ -155,7 +182,7 @@ public final class FailoverDecider {
                 .then("choose-standby-leader", () -> StandbyLeader.missing(s))
                 .then("use-replication-slot", () -> StandbySlot.change(s, h))
                 // The city must be ready for a promotion before it repairs anything.
-                .then("select-sync-standbys", () -> Receiving.standingBy(s, q))
+                .then("select-sync-standbys", () -> SyncStandbySelection.standingBy(s, q))
                 .then("open-writes", () -> ServicesDown.leftClosed(s))
                 .then("allow-rewind", () -> DiscardGate.waitingRewind(s))
                 .then("clone-broken-member", () -> BrokenMember.toClone(s, q))

@@ -1,9 +1,15 @@
 package dev.siaga.rules.failover;
 
-import dev.siaga.rules.failover.FailoverDecision.Hold;
-import dev.siaga.rules.failover.FailoverDecision.StepDown;
-import dev.siaga.rules.failover.Quorum.Holder;
-import dev.siaga.rules.failover.Quorum.Reachable;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.FailoverDecision.StepDown;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Quorum.Holder;
+import dev.siaga.rules.failover.model.Quorum.Reachable;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.UnreachableMembers;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -12,36 +18,51 @@ final class LocalFailure {
     private LocalFailure() {}
 
     static Optional<FailoverDecision> await(Snapshot s, Reachable q) {
-        if (s.evidence() instanceof Evidence.Blind(String why)) {
-            return Optional.of(new Hold(Reason.LOCAL_CITY_UNOBSERVED, "this city's %s can't be observed: %s".formatted(s.engineName(), why)));
+        if (s.observation() instanceof Observation.Missing(String why)) {
+            return Optional.of(new Hold(
+                    Reason.LOCAL_CITY_UNOBSERVED,
+                    "this city's %s can't be observed: %s".formatted(s.engineName(), why)));
         }
         if (downtime(s).compareTo(limit(s, q)) >= 0) {
             return Optional.empty();
         }
         String longer = shortTerms(q) == 0 ? "" : " (more than usual, for the last reign was short)";
-        return Optional.of(new Hold(Reason.AWAITING_LOCAL_PRIMARY, withoutPrimary(s,
-                "%d s; primacy is given up after %d s%s if another city can take it".formatted(downtime(s).toSeconds(), limit(s, q).toSeconds(), longer))));
+        return Optional.of(new Hold(
+                Reason.AWAITING_LOCAL_PRIMARY,
+                withoutPrimary(
+                        s,
+                        "%d s; primacy is given up after %d s%s if another city can take it"
+                                .formatted(downtime(s).toSeconds(), limit(s, q).toSeconds(), longer))));
     }
 
     static FailoverDecision stepDown(Snapshot s, Reachable q, Holder h) {
         Optional<String> passedOver = s.passedOver();
         if (passedOver.isPresent()) {
-            return new StepDown(h.epoch(), Reason.DATABASE_DOWN,
-                    "only %s may be primary here, and it is gone or has less than another member: giving up primacy, to choose again".formatted(passedOver.get()));
+            return new StepDown(
+                    h.epoch(),
+                    Reason.DATABASE_DOWN,
+                    "only %s may be primary here, and it is gone or has less than another member: giving up primacy, to choose again"
+                            .formatted(passedOver.get()));
         }
-        if (!Succession.possible(s, q)) {
-            return new Hold(Reason.NO_SUCCESSOR, withoutPrimary(s,
-                    "more than %d s, and no other city can take over: start a member here, or bring another city back".formatted(limit(s, q).toSeconds())));
+        if (!Election.possible(s, q)) {
+            return new Hold(
+                    Reason.NO_SUCCESSOR,
+                    withoutPrimary(
+                            s,
+                            "more than %d s, and no other city can take over: start a member here, or bring another city back"
+                                    .formatted(limit(s, q).toSeconds())));
         }
-        return new StepDown(h.epoch(), Reason.DATABASE_DOWN, withoutPrimary(s, downtime(s).toSeconds() + " s: giving up primacy"));
+        return new StepDown(
+                h.epoch(), Reason.DATABASE_DOWN, withoutPrimary(s, downtime(s).toSeconds() + " s: giving up primacy"));
     }
 
     private static String withoutPrimary(Snapshot s, String howLong) {
-        return "this city's %s has had no running primary for %s%s".formatted(s.engineName(), howLong, Silence.cause(s.evidence()));
+        return "this city's %s has had no running primary for %s%s"
+                .formatted(s.engineName(), howLong, UnreachableMembers.cause(s.observation()));
     }
 
     private static Duration downtime(Snapshot s) {
-        return s.evidence() instanceof Evidence.Observed seen ? seen.primaryMissingFor() : Duration.ZERO;
+        return s.observation() instanceof Observation.Observed seen ? seen.primaryMissingFor() : Duration.ZERO;
     }
 
     private static Duration limit(Snapshot s, Reachable q) {
@@ -49,6 +70,6 @@ final class LocalFailure {
     }
 
     private static int shortTerms(Reachable q) {
-        return q.holdersRecord().map(EpochRecord::shortReigns).orElse(0);
+        return q.holdersRecord().map(EpochRecord::shortTerms).orElse(0);
     }
 }

@@ -1,9 +1,13 @@
 package dev.siaga.rules.failover;
 
-import dev.siaga.rules.failover.FailoverDecision.Hold;
-import dev.siaga.rules.failover.FailoverDecision.Release;
-import dev.siaga.rules.failover.Quorum.Holder;
-import dev.siaga.rules.failover.Quorum.Reachable;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.FailoverDecision.Release;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Quorum.Holder;
+import dev.siaga.rules.failover.model.Quorum.Reachable;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
 import java.util.Optional;
 
 /** What a city does while it can't rely on the quorum. */
@@ -11,8 +15,10 @@ final class QuorumLoss {
     private QuorumLoss() {}
 
     static FailoverDecision unreachable(Quorum.Unreachable quorum) {
-        return new Hold(quorum.reason(),
-                "%s (%s): no city is promoted, and the permit of a primary ends".formatted(quorum.fault(), quorum.why()));
+        return new Hold(
+                quorum.reason(),
+                "%s (%s): no city is promoted, and the permit of a primary ends"
+                        .formatted(quorum.fault(), quorum.why()));
     }
 
     static FailoverDecision outdated(Snapshot s, Reachable q) {
@@ -21,7 +27,9 @@ final class QuorumLoss {
             return afterRestore();
         }
         return q.holds(s.self())
-                ? new Release(holder.get().epoch(), Reason.QUORUM_WIPED,
+                ? new Release(
+                        holder.get().epoch(),
+                        Reason.QUORUM_WIPED,
                         "the quorum was set back: it says that this city holds epoch %d, but epoch %d has been"
                                 .formatted(holder.get().epoch(), s.highestEpochReported(q)))
                 : new Hold(Reason.STALE_VIEW, "the permit is of a later epoch than the quorum's answer: looking again");
@@ -33,7 +41,8 @@ final class QuorumLoss {
 
     /** A city may have won a later epoch than the restored one, and its permit may still be valid. */
     private static FailoverDecision afterRestore() {
-        return new Hold(Reason.QUORUM_WIPED,
+        return new Hold(
+                Reason.QUORUM_WIPED,
                 "the quorum was set back to what it said before: waiting until every city has spoken since, for one may hold a later epoch");
     }
 }

@@ -1,5 +1,6 @@
 package dev.siaga.rules.failover;
 
+import dev.siaga.rules.failover.model.FailoverDecision;
 import java.util.function.UnaryOperator;
 
 /** A decision, with the state and the name of the rule that it comes from. */

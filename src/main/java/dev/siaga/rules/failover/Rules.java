@@ -1,5 +1,6 @@
 package dev.siaga.rules.failover;
 
+import dev.siaga.rules.failover.model.FailoverDecision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 /**
- * Decides which city is primary, and when another may be: pure functions from a snapshot to a decision. Knows no Kubernetes, no
- * network, no clock and no thread; time comes in with the snapshot.
+ * Decides which city is primary: pure functions from a snapshot to a decision. Begin with {@code FailoverDecider}. These
+ * packages know no Kubernetes, no network, no clock, no thread and no engine by name.
  */
 package dev.siaga.rules.failover;

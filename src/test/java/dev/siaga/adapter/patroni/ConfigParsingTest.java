@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.siaga.adapter.wire.MalformedAnswer;
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Observation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -103,15 +103,15 @@ class ConfigParsingTest {
                 "{\"postgresql\": {\"parameters\": {\"default_transaction_read_only\": \"on\"}}, \"siaga\": {\"writes_closed_in_epoch\": 3}} | CLOSED",
                 "{\"postgresql\": {\"parameters\": {}}, \"siaga\": {\"writes_closed_in_epoch\": 3}} | REOPENED"
             })
-    void whetherWritesAreClosedAndByWhom(String body, Evidence.Writes expected) {
+    void whetherWritesAreClosedAndByWhom(String body, Observation.Writes expected) {
         assertEquals(expected, config(body).writes());
     }
 
     @Test
     void the_programs_that_patroni_waits_for_are_told() {
-        assertEquals(Evidence.Scripts.NONE, config("{}").scripts());
+        assertEquals(Observation.Scripts.NONE, config("{}").scripts());
         assertEquals(
-                new Evidence.Scripts(Optional.of("/scripts/drain 5"), Optional.empty()),
+                new Observation.Scripts(Optional.of("/scripts/drain 5"), Optional.empty()),
                 config("{\"postgresql\": {\"before_stop\": \"/scripts/drain 5\", \"pre_promote\": \"\"}}")
                         .scripts());
     }

@@ -2,7 +2,7 @@ package dev.siaga.adapter.patroni;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Observation;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +46,7 @@ class ConfigPatchTest {
     void openingWritesTakesBackBoth() {
         assertEquals(
                 "{\"postgresql\":{\"parameters\":{\"default_transaction_read_only\":null}},\"siaga\":null}",
-                ConfigPatch.openWrites(Evidence.Writes.CLOSED).document().toString());
+                ConfigPatch.openWrites(Observation.Writes.CLOSED).document().toString());
     }
 
     /** Patroni stores a null that has nothing to delete. */
@@ -54,7 +54,7 @@ class ConfigPatchTest {
     void whatSomebodyElseHasOpenedIsNotDeletedAgain() {
         assertEquals(
                 "{\"siaga\":null}",
-                ConfigPatch.openWrites(Evidence.Writes.REOPENED).document().toString());
+                ConfigPatch.openWrites(Observation.Writes.REOPENED).document().toString());
     }
 
     @Test
@@ -62,7 +62,7 @@ class ConfigPatchTest {
         assertEquals(
                 "{\"standby_cluster\":null,\"siaga\":null}",
                 ConfigPatch.promote()
-                        .and(ConfigPatch.openWrites(Evidence.Writes.REOPENED))
+                        .and(ConfigPatch.openWrites(Observation.Writes.REOPENED))
                         .document()
                         .toString());
     }

@@ -3,7 +3,7 @@ package dev.siaga.adapter.patroni;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.siaga.adapter.patroni;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.rules.failover.Lsn;
+import dev.siaga.rules.failover.model.Lsn;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

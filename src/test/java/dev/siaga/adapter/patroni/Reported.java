@@ -1,6 +1,6 @@
 package dev.siaga.adapter.patroni;
 
-import dev.siaga.rules.failover.Member;
+import dev.siaga.rules.failover.model.Member;
 import java.util.Optional;
 
 /** Members as Patroni reports them. */

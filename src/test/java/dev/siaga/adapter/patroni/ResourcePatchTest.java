@@ -2,7 +2,7 @@ package dev.siaga.adapter.patroni;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.rules.failover.Evidence;
+import dev.siaga.rules.failover.model.Observation;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class ResourcePatchTest {
     void all_else_keeps_the_names_that_Patroni_has_for_it() {
         assertPatch("""
                 {"spec":{"standby":{"enabled":false},"patroni":{"dynamicConfiguration":{"standby_cluster":null,\
-                "postgresql":{"parameters":{"default_transaction_read_only":null}},"siaga":null}}}}""", ConfigPatch.promote().and(ConfigPatch.openWrites(Evidence.Writes.CLOSED)));
+                "postgresql":{"parameters":{"default_transaction_read_only":null}},"siaga":null}}}}""", ConfigPatch.promote().and(ConfigPatch.openWrites(Observation.Writes.CLOSED)));
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.siaga.adapter.patroni;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.ClientsOnly;
-import dev.siaga.rules.failover.Estate;
+import dev.siaga.rules.failover.model.Estate;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.io.IOException;

@@ -104,13 +104,6 @@ class PrometheusTlsTest {
     }
 
     @Test
-    void one_that_lets_the_client_choose_gets_the_cheapest_cipher() {
-        assertInstanceOf(Samples.class, ask(Optional.of(authority.certificatePem())));
-
-        assertEquals("TLS_CHACHA20_POLY1305_SHA256", cipher);
-    }
-
-    @Test
     void one_that_allows_only_AES_is_asked_with_that() {
         wishes.setCipherSuites(new String[] {"TLS_AES_128_GCM_SHA256"});
 

@@ -46,8 +46,8 @@ class DoctorTest extends ExaminedCity {
                 mistake("fence", d -> d.guard = Known.seen(List.of(new Facts.GuardPart("it", State.EDITED)))),
                 mistake(
                         "Patroni and the fence",
-                        d -> d.settings = Known.seen(settings(
-                                PatroniFence.timing(seconds(60), seconds(10), seconds(10)), false, false))),
+                        d -> d.settings = Known.seen(
+                                settings(PatroniFence.timing(seconds(60), seconds(10), seconds(10)), false, false))),
                 mistake("Patroni and the fence", d -> d.settings = Known.seen(settings(PATRONI, true, false))),
                 mistake("Patroni and the fence", d -> d.settings = Known.seen(settings(PATRONI, false, true))),
                 mistake("rewind", d -> d.settings = Known.seen(rewinding(false, Facts.FailedRewind.KEPT))),

@@ -5,7 +5,7 @@ import static dev.siaga.cli.doctor.Facts.FailedRewind.GUARDED;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.cli.doctor.Facts.GuardPart.State;
 import dev.siaga.cli.doctor.Finding.Verdict;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

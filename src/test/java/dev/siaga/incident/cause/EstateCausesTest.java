@@ -14,11 +14,11 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.SynchronousEstate;
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.FailoverDecision;
-import dev.siaga.rules.failover.FailoverDecision.Hold;
-import dev.siaga.rules.failover.Permit;
-import dev.siaga.rules.failover.Reason;
-import dev.siaga.rules.failover.Snapshot;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Situation;
@@ -115,7 +115,7 @@ class EstateCausesTest {
     void data_that_are_made_anew_after_a_fork_are_no_incident_of_the_fence() {
         served.permitSeen(new Permit.Recloning(4, NOON));
 
-        assertTrue(seen(served).unsound().isPresent());
+        assertTrue(seen(served).ineligibleReason().isPresent());
         assertEquals(Optional.empty(), EstateCauses.fence(KEY, seen(served)));
     }
 

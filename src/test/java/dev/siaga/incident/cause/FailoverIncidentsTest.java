@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Move;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Situation;
@@ -39,7 +39,7 @@ class FailoverIncidentsTest {
 
     @Test
     void a_synchronous_failover_reports_the_bytes_that_only_the_old_primary_had() {
-        Move move = move(
+        PrimaryChange move = move(
                 Optional.of(new City("jakarta")),
                 "HolderSealed",
                 Optional.of(NOON.plusSeconds(4)),
@@ -60,7 +60,7 @@ class FailoverIncidentsTest {
 
     @Test
     void what_nobody_knows_yet_is_told_with_its_bound_and_never_as_nothing() {
-        Move move = move(
+        PrimaryChange move = move(
                 "jakarta",
                 "HolderLost",
                 17.24,
@@ -87,7 +87,7 @@ class FailoverIncidentsTest {
 
     @Test
     void one_whose_log_may_have_ended_at_the_fork_is_not_said_to_have_had_more() {
-        Move move = returned(new Loss.Unknown(0, OptionalLong.of(16_533_856L), Optional.empty()), null);
+        PrimaryChange move = returned(new Loss.Unknown(0, OptionalLong.of(16_533_856L), Optional.empty()), null);
 
         String told = observation("bandung", move).orElseThrow();
 
@@ -138,7 +138,7 @@ class FailoverIncidentsTest {
                                 Optional.empty()),
                         NOON));
         assertEquals(Optional.empty(), cause("bandung", move("bandung", "HolderLost", 9.0, new Loss.Known(0)), NOON));
-        Move open = move(
+        PrimaryChange open = move(
                 Optional.of(new City("jakarta")), "HolderLost", Optional.empty(), unknown(0), false, Optional.empty());
         assertEquals(Optional.empty(), cause("bandung", open, NOON));
     }
@@ -163,15 +163,15 @@ class FailoverIncidentsTest {
         assertEquals(Optional.empty(), observation("bandung", move("jakarta", "HolderLost", 17.0, unknown(0))));
     }
 
-    private static Optional<String> observation(String self, Move move) {
+    private static Optional<String> observation(String self, PrimaryChange move) {
         return FailoverIncidents.observation(new City(self), move);
     }
 
-    private static Move returned(long bytes, Instant until) {
+    private static PrimaryChange returned(long bytes, Instant until) {
         return returned(new Loss.Known(bytes), until);
     }
 
-    private static Move returned(Loss loss, Instant until) {
+    private static PrimaryChange returned(Loss loss, Instant until) {
         return move(
                 Optional.of(new City("jakarta")),
                 "HolderLost",
@@ -185,12 +185,12 @@ class FailoverIncidentsTest {
         return new Loss.Unknown(atLeast, OptionalLong.empty(), Optional.empty());
     }
 
-    private static Move move(String from, String reason, double took, Loss loss) {
+    private static PrimaryChange move(String from, String reason, double took, Loss loss) {
         Instant completed = NOON.plusMillis(Math.round(took * 1000));
         return move(Optional.of(new City(from)), reason, Optional.of(completed), loss, false, Optional.empty());
     }
 
-    private static Move move(
+    private static PrimaryChange move(
             Optional<City> from,
             String reason,
             Optional<Instant> completed,
@@ -198,7 +198,7 @@ class FailoverIncidentsTest {
             boolean reported,
             Optional<Instant> until) {
         Optional<Instant> lastCommit = until.map(_ -> NOON.minusSeconds(2));
-        return new Move(
+        return new PrimaryChange(
                 5,
                 from,
                 new City("bandung"),
@@ -212,11 +212,11 @@ class FailoverIncidentsTest {
                 Optional.empty());
     }
 
-    private static Optional<Cause> cause(String self, Move move, Instant now) {
+    private static Optional<Cause> cause(String self, PrimaryChange move, Instant now) {
         return cause(self, move, Optional.empty(), now);
     }
 
-    private static Optional<Cause> cause(String self, Move move, Optional<String> trace, Instant now) {
+    private static Optional<Cause> cause(String self, PrimaryChange move, Optional<String> trace, Instant now) {
         return FailoverIncidents.cause(
                 new EstateKey("orders", "orders"), new City(self), move, trace, Duration.ofMinutes(3), now);
     }

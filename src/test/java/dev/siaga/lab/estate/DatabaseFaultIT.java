@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
-import dev.siaga.rules.failover.Timing;
+import dev.siaga.rules.failover.model.Timing;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ class DatabaseFaultIT extends FaultScenario {
 
     /** How much longer the city waits for its database, because earlier scenarios have made reigns short. */
     private Duration inheritedWait() {
-        int shortReigns = running().policies().record(old()).orElseThrow().shortReigns();
+        int shortReigns = running().policies().record(old()).orElseThrow().shortTerms();
         return Timing.doubled(DOWN_AFTER, shortReigns).minus(DOWN_AFTER);
     }
 

@@ -70,7 +70,7 @@ class NamesakeIT extends WaitingCommitsScenario {
                 .policies()
                 .record(old())
                 .orElseThrow()
-                .receipts()
+                .syncStandbys()
                 .members()
                 .get(new dev.siaga.rules.words.City(city.name()));
     }

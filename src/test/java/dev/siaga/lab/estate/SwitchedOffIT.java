@@ -86,7 +86,7 @@ class SwitchedOffIT extends WaitingCommitsScenario {
                                 .policies()
                                 .record(old())
                                 .orElseThrow()
-                                .receipts()
+                                .syncStandbys()
                                 .waits());
         var noticed = Duration.between(since, Instant.now());
         awaitCondition(REASON);

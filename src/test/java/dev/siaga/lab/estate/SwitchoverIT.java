@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
-import dev.siaga.rules.failover.EpochRecord;
+import dev.siaga.rules.failover.model.EpochRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

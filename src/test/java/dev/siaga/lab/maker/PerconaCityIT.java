@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.siaga.adapter.patroni.ConfigPatch;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.city.EstatePods;
-import dev.siaga.city.MakersResource;
-import dev.siaga.city.PatroniMembers;
-import dev.siaga.city.PatroniNotes;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.lab.estate.LabImages;
+import dev.siaga.patroni.OperatorResource;
+import dev.siaga.patroni.PatroniAnnotations;
+import dev.siaga.patroni.PatroniMembers;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class PerconaCityIT {
             var estate = GivenEstate.of(GivenEstate.KEY, GivenEstate.JAKARTA);
             GivenEstate.rescope(estate, PERCONA.scopeLabel(), "orders-db-ha");
             var members = new PatroniMembers(city.client(), new EstatePods(city.client()));
-            var resources = new MakersResource(city.client(), new PatroniNotes(city.client()), members);
+            var resources = new OperatorResource(city.client(), new PatroniAnnotations(city.client()), members);
 
             var elsewhere = ConfigPatch.follow("10.20.254.10", 5432, Optional.of("siaga_jakarta"));
             assertEquals(Optional.empty(), resources.change(estate.local(), PERCONA, elsewhere.document()));

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.primacy.trace.MoveCourse.Sight;
 import dev.siaga.primacy.trace.MoveCourse.Told;
-import dev.siaga.rules.failover.Loss;
-import dev.siaga.rules.failover.Move;
-import dev.siaga.rules.failover.Stage;
+import dev.siaga.rules.failover.model.Loss;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.report.TraceStage;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ class MoveCourseTest {
     private static final Instant FAULT = Instant.parse("2026-11-20T12:00:00Z");
     private static final City JAKARTA = new City("jakarta");
     private static final City BANDUNG = new City("bandung");
-    private static final Move BEFORE = move(4, "surabaya", "jakarta", "HolderLost", -900.0);
+    private static final PrimaryChange BEFORE = move(4, "surabaya", "jakarta", "HolderLost", -900.0);
 
     private final List<Told> told = new ArrayList<>();
     private Optional<String> incident = Optional.of("failover-orders-5-1");
@@ -77,7 +77,7 @@ class MoveCourseTest {
     void one_beyond_the_recovery_time_has_failed() {
         MoveCourse course = new MoveCourse(BANDUNG);
         see(course, 1, null, BEFORE);
-        see(course, 65, Stage.PROMOTE, open("HolderLost"), BEFORE);
+        see(course, 65, TraceStage.PROMOTE, open("HolderLost"), BEFORE);
         course.led(BANDUNG, at(70));
         see(course, 70, null, move(5, "jakarta", "bandung", "HolderLost", 70.0), BEFORE);
 
@@ -90,12 +90,12 @@ class MoveCourseTest {
     void a_city_that_hands_primacy_over_tells_how_it_stopped_and_came_to_follow() {
         MoveCourse course = new MoveCourse(JAKARTA);
         see(course, -5, null, BEFORE);
-        see(course, 0, Stage.DEMOTE, BEFORE);
-        see(course, 3, Stage.CHOOSE, BEFORE);
-        see(course, 3.2, Stage.FOLLOW, open("SwitchedOver"), BEFORE);
-        Move over = move(5, "jakarta", "bandung", "SwitchedOver", 4.5);
+        see(course, 0, TraceStage.DEMOTE, BEFORE);
+        see(course, 3, TraceStage.CHOOSE, BEFORE);
+        see(course, 3.2, TraceStage.FOLLOW, open("SwitchedOver"), BEFORE);
+        PrimaryChange over = move(5, "jakarta", "bandung", "SwitchedOver", 4.5);
         course.led(BANDUNG, at(4.8));
-        see(course, 4.8, Stage.FOLLOW, over, BEFORE);
+        see(course, 4.8, TraceStage.FOLLOW, over, BEFORE);
         see(course, 7, null, over, BEFORE);
 
         assertEquals(List.of("demote 0.0-3.0", "traffic 4.5-4.8", "follow 3.2-7.0"), spans());
@@ -106,11 +106,11 @@ class MoveCourseTest {
     void a_bystander_tells_of_its_writers_and_its_standby_and_not_what_all_cities_see() {
         MoveCourse course = new MoveCourse(new City("surabaya"));
         see(course, -5, null, BEFORE);
-        see(course, 8, Stage.AWAIT_FENCE, BEFORE);
-        see(course, 14, Stage.CHOOSE, BEFORE);
-        see(course, 14.5, Stage.FOLLOW, open("HolderLost"), BEFORE);
+        see(course, 8, TraceStage.AWAIT_FENCE, BEFORE);
+        see(course, 14, TraceStage.CHOOSE, BEFORE);
+        see(course, 14.5, TraceStage.FOLLOW, open("HolderLost"), BEFORE);
         course.led(BANDUNG, at(17.4));
-        see(course, 17.4, Stage.FOLLOW, ended(), BEFORE);
+        see(course, 17.4, TraceStage.FOLLOW, ended(), BEFORE);
         see(course, 18, null, ended(), BEFORE);
 
         assertEquals(List.of("traffic 17.0-17.4", "follow 14.5-18.0"), spans());
@@ -120,11 +120,11 @@ class MoveCourseTest {
     void trouble_that_moved_nothing_is_no_part_of_the_next_move() {
         MoveCourse course = new MoveCourse(JAKARTA);
         see(course, -100, null, BEFORE);
-        see(course, -90, Stage.DATABASE_DOWN, BEFORE);
+        see(course, -90, TraceStage.DATABASE_DOWN, BEFORE);
         see(course, -85, null, BEFORE);
-        see(course, 0, Stage.DATABASE_DOWN, BEFORE);
-        see(course, 5, Stage.STOP, BEFORE);
-        see(course, 8, Stage.CHOOSE, open("HolderLost"), BEFORE);
+        see(course, 0, TraceStage.DATABASE_DOWN, BEFORE);
+        see(course, 5, TraceStage.STOP, BEFORE);
+        see(course, 8, TraceStage.CHOOSE, open("HolderLost"), BEFORE);
 
         assertEquals(List.of("database-down 0.0-5.0", "stop 5.0-8.0"), spans());
     }
@@ -141,7 +141,7 @@ class MoveCourseTest {
     @Test
     void a_replica_that_comes_to_lead_in_the_middle_tells_the_whole_and_what_it_saw_of_it() {
         MoveCourse course = new MoveCourse(BANDUNG);
-        see(course, 15, Stage.PROMOTE, open("HolderLost"), BEFORE);
+        see(course, 15, TraceStage.PROMOTE, open("HolderLost"), BEFORE);
         course.led(BANDUNG, at(17.1));
         see(course, 17, null, open("HolderLost"), BEFORE);
         see(course, 17.5, null, ended(), BEFORE);
@@ -154,7 +154,7 @@ class MoveCourseTest {
         incident = Optional.empty();
         MoveCourse course = new MoveCourse(BANDUNG);
         see(course, 1, null, BEFORE);
-        see(course, 15, Stage.PROMOTE, open("HolderLost"), BEFORE);
+        see(course, 15, TraceStage.PROMOTE, open("HolderLost"), BEFORE);
         course.led(BANDUNG, at(17.1));
         see(course, 70, null, ended(), BEFORE);
         assertEquals(1, told.size());
@@ -167,9 +167,9 @@ class MoveCourseTest {
     private void takesOver(MoveCourse course) {
         see(course, -5, null, BEFORE);
         course.led(JAKARTA, at(-5));
-        vacant(course, 8.1, Stage.AWAIT_FENCE);
-        see(course, 14, Stage.ELECT, BEFORE);
-        see(course, 14.2, Stage.PROMOTE, open("HolderLost"), BEFORE);
+        vacant(course, 8.1, TraceStage.AWAIT_FENCE);
+        see(course, 14, TraceStage.ELECT, BEFORE);
+        see(course, 14.2, TraceStage.PROMOTE, open("HolderLost"), BEFORE);
         see(course, 17, null, open("HolderLost"), BEFORE);
         course.led(BANDUNG, at(17.1));
         see(course, 17.5, null, ended(), BEFORE);
@@ -177,13 +177,13 @@ class MoveCourseTest {
     }
 
     /** The holder's key was seen missing 0.1 s before. */
-    private void vacant(MoveCourse course, double seconds, Stage stage) {
+    private void vacant(MoveCourse course, double seconds, TraceStage stage) {
         told.addAll(course.follow(
                 new Sight(at(seconds - 0.1), Optional.of(stage), Optional.of(at(seconds - 0.1)), List.of(BEFORE)),
                 context()));
     }
 
-    private void see(MoveCourse course, double seconds, Stage stage, Move... newestFirst) {
+    private void see(MoveCourse course, double seconds, TraceStage stage, PrimaryChange... newestFirst) {
         told.addAll(course.follow(
                 new Sight(at(seconds), Optional.ofNullable(stage), Optional.empty(), List.of(newestFirst)), context()));
     }
@@ -191,12 +191,12 @@ class MoveCourseTest {
     private MoveCourse.Context context() {
         return new MoveCourse.Context() {
             @Override
-            public boolean expectsIncident(Move move) {
+            public boolean expectsIncident(PrimaryChange move) {
                 return !move.reason().equals("SwitchedOver");
             }
 
             @Override
-            public Optional<String> incident(Move move) {
+            public Optional<String> incident(PrimaryChange move) {
                 return incident;
             }
 
@@ -222,20 +222,20 @@ class MoveCourseTest {
         return FAULT.plusMillis(Math.round(seconds * 1000));
     }
 
-    private static Move ended() {
+    private static PrimaryChange ended() {
         return move(5, "jakarta", "bandung", "HolderLost", 17.0);
     }
 
-    private static Move open(String reason) {
+    private static PrimaryChange open(String reason) {
         return move(5, "jakarta", "bandung", reason, Optional.empty());
     }
 
-    private static Move move(long epoch, String from, String to, String reason, double took) {
+    private static PrimaryChange move(long epoch, String from, String to, String reason, double took) {
         return move(epoch, from, to, reason, Optional.of(at(took)));
     }
 
-    private static Move move(long epoch, String from, String to, String reason, Optional<Instant> completed) {
-        return new Move(
+    private static PrimaryChange move(long epoch, String from, String to, String reason, Optional<Instant> completed) {
+        return new PrimaryChange(
                 epoch,
                 Optional.of(new City(from)),
                 new City(to),

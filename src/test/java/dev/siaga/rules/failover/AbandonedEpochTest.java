@@ -4,6 +4,8 @@ import static dev.siaga.rules.failover.Given.BANDUNG;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Reason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -5,15 +5,23 @@ import static dev.siaga.rules.failover.Given.GRACE;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.NOW;
 import static dev.siaga.rules.failover.Given.SURABAYA;
-import static dev.siaga.rules.failover.Given.balked;
-import static dev.siaga.rules.failover.Given.beacon;
+import static dev.siaga.rules.failover.Given.failedAsPrimary;
 import static dev.siaga.rules.failover.Given.fenced;
+import static dev.siaga.rules.failover.Given.heartbeat;
 import static dev.siaga.rules.failover.Given.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.siaga.adapter.patroni.PatroniTraits;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.switchover.Switchover;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +62,7 @@ class FailoverDeciderTest {
                 arguments(
                         "the grace has passed: the best candidate contends",
                         in(BANDUNG).holderGone(GRACE),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "the grace has passed: the other yields",
@@ -63,53 +71,55 @@ class FailoverDeciderTest {
                         Reason.YIELDING),
                 arguments(
                         "a higher position beats the policy's order",
-                        in(SURABAYA).holderGone(GRACE).beacon(beacon(SURABAYA, Beacon.Role.STANDBY, 1001)),
-                        FailoverDecision.Contend.class,
+                        in(SURABAYA).holderGone(GRACE).heartbeat(heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 1001)),
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "the holder says it is fenced: nobody waits",
-                        in(BANDUNG).vacantFor(JUST_NOW).beacon(down(fenced(JAKARTA, 1))),
-                        FailoverDecision.Contend.class,
+                        in(BANDUNG).vacantFor(JUST_NOW).heartbeat(down(fenced(JAKARTA, 1))),
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a fence under an earlier epoch says nothing about this one",
-                        in(BANDUNG).holder(JAKARTA, 3).vacantFor(JUST_NOW).beacon(fenced(JAKARTA, 2)),
+                        in(BANDUNG).holder(JAKARTA, 3).vacantFor(JUST_NOW).heartbeat(fenced(JAKARTA, 2)),
                         FailoverDecision.AwaitFence.class,
                         Reason.AWAITING_FENCE),
                 arguments(
                         "the old holder may come back to its own primacy at once",
                         in(JAKARTA).vacantFor(JUST_NOW).permit(new Permit.Primary(1, NOW.minusSeconds(1))),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a city that could not make its database primary lets the next one try",
-                        in(SURABAYA).holderGone(GRACE).beacon(balked(beacon(BANDUNG, Beacon.Role.STANDBY, 1001))),
-                        FailoverDecision.Contend.class,
+                        in(SURABAYA)
+                                .holderGone(GRACE)
+                                .heartbeat(failedAsPrimary(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 1001))),
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "it tries again where nobody else can",
                         in(BANDUNG)
                                 .holderGone(GRACE)
-                                .beacon(balked(beacon(BANDUNG, Beacon.Role.STANDBY, 1000)))
+                                .heartbeat(failedAsPrimary(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 1000)))
                                 .without(SURABAYA),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "and where all others are too far behind",
                         in(BANDUNG)
                                 .holderGone(GRACE)
-                                .beacon(balked(beacon(BANDUNG, Beacon.Role.STANDBY, 1000)))
-                                .beacon(beacon(SURABAYA, Beacon.Role.STANDBY, 899)),
-                        FailoverDecision.Contend.class,
+                                .heartbeat(failedAsPrimary(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 1000)))
+                                .heartbeat(heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 899)),
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "unless the policy lets more be lost",
                         in(SURABAYA)
                                 .holderGone(GRACE)
-                                .beacon(balked(beacon(BANDUNG, Beacon.Role.STANDBY, 1000)))
-                                .beacon(beacon(SURABAYA, Beacon.Role.STANDBY, 899))
+                                .heartbeat(failedAsPrimary(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 1000)))
+                                .heartbeat(heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 899))
                                 .promotingOnBreach(),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a paused policy promotes nobody",
@@ -120,20 +130,23 @@ class FailoverDeciderTest {
                         "another database isn't promoted",
                         in(BANDUNG)
                                 .holderGone(GRACE)
-                                .beacon(otherSystem(BANDUNG))
+                                .heartbeat(otherSystem(BANDUNG))
                                 .without(SURABAYA),
                         FailoverDecision.Hold.class,
                         Reason.NO_CANDIDATE),
                 arguments(
                         "a city whose fence is unsound isn't promoted",
-                        in(BANDUNG).holderGone(GRACE).beacon(unsound(BANDUNG)).without(SURABAYA),
+                        in(BANDUNG)
+                                .holderGone(GRACE)
+                                .heartbeat(unsound(BANDUNG))
+                                .without(SURABAYA),
                         FailoverDecision.Hold.class,
                         Reason.NO_CANDIDATE),
                 arguments(
                         "a candidate too far behind is held back",
                         in(BANDUNG)
                                 .holderGone(GRACE)
-                                .beacon(beacon(BANDUNG, Beacon.Role.STANDBY, 899))
+                                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 899))
                                 .without(SURABAYA),
                         FailoverDecision.Hold.class,
                         Reason.RECOVERY_POINT_EXCEEDED),
@@ -142,7 +155,7 @@ class FailoverDeciderTest {
                         in(BANDUNG)
                                 .losingAtMost(50)
                                 .holderGone(GRACE)
-                                .beacon(beacon(BANDUNG, Beacon.Role.STANDBY, 949))
+                                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 949))
                                 .without(SURABAYA),
                         FailoverDecision.Hold.class,
                         Reason.RECOVERY_POINT_EXCEEDED),
@@ -151,23 +164,23 @@ class FailoverDeciderTest {
                         in(BANDUNG)
                                 .losingAtMost(50)
                                 .holderGone(GRACE)
-                                .beacon(beacon(BANDUNG, Beacon.Role.STANDBY, 950))
+                                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 950))
                                 .without(SURABAYA),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a fork with an equal timeline number and a higher position is no candidate",
-                        in(SURABAYA).holder(BANDUNG, 2).holderGone(GRACE).beacon(forked(JAKARTA)),
-                        FailoverDecision.Contend.class,
+                        in(SURABAYA).holder(BANDUNG, 2).holderGone(GRACE).heartbeat(forked(JAKARTA)),
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a candidate too far behind is promoted when the policy says so",
                         in(BANDUNG)
                                 .holderGone(GRACE)
-                                .beacon(beacon(BANDUNG, Beacon.Role.STANDBY, 899))
+                                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 899))
                                 .without(SURABAYA)
                                 .promotingOnBreach(),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "an epoch is won: the permit, then the promotion",
@@ -176,7 +189,7 @@ class FailoverDeciderTest {
                         Reason.EPOCH_WON),
                 arguments(
                         "an epoch won with an unsound fence is given back",
-                        in(BANDUNG).holder(BANDUNG, 2).unsound("failsafe_mode"),
+                        in(BANDUNG).holder(BANDUNG, 2).ineligibleReason("failsafe_mode"),
                         FailoverDecision.Release.class,
                         Reason.FENCE_UNSOUND),
                 arguments(
@@ -194,72 +207,74 @@ class FailoverDeciderTest {
                         Reason.FENCING),
                 arguments(
                         "the permit has ended and nobody writes: give primacy back",
-                        in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).evidence(Given.readOnly()),
+                        in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).observation(Given.readOnly()),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
                 arguments(
                         "the permit ended a grace ago and a member still says it is primary: it is removed",
                         in(JAKARTA).permit(ended(GRACE.plus(Fence.ADMISSION_LAG))),
-                        FailoverDecision.Expel.class,
+                        FailoverDecision.DeleteUnfencedPods.class,
                         Reason.SILENT_MEMBERS),
                 arguments(
                         "the permit has just ended and members don't answer: Patroni gets half its grace",
                         in(JAKARTA)
                                 .permit(ended(GRACE.dividedBy(2).minusMillis(1)))
-                                .evidence(Given.silentSince(Instant.EPOCH)),
+                                .observation(Given.silentSince(Instant.EPOCH)),
                         FailoverDecision.Hold.class,
                         Reason.FENCING),
                 arguments(
                         "members that may be frozen are removed before primacy is given back",
-                        in(JAKARTA).permit(ended(GRACE)).evidence(Given.silentSince(Instant.EPOCH)),
-                        FailoverDecision.Expel.class,
+                        in(JAKARTA).permit(ended(GRACE)).observation(Given.silentSince(Instant.EPOCH)),
+                        FailoverDecision.DeleteUnfencedPods.class,
                         Reason.SILENT_MEMBERS),
                 arguments(
                         "members that may be frozen are removed even while the quorum is out of reach",
-                        in(JAKARTA).quorumLost().permit(ended(GRACE)).evidence(Given.silentSince(Instant.EPOCH)),
-                        FailoverDecision.Expel.class,
+                        in(JAKARTA).quorumLost().permit(ended(GRACE)).observation(Given.silentSince(Instant.EPOCH)),
+                        FailoverDecision.DeleteUnfencedPods.class,
                         Reason.SILENT_MEMBERS),
                 arguments(
                         "members started after the permit's end can't be primary, whether they answer yet or not",
-                        in(JAKARTA).permit(ended(GRACE.dividedBy(2))).evidence(Given.silentSince(NOW.minusSeconds(1))),
+                        in(JAKARTA)
+                                .permit(ended(GRACE.dividedBy(2)))
+                                .observation(Given.silentSince(NOW.minusSeconds(1))),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
                 arguments(
                         "members that nobody could remove in time are dead with their Nodes",
                         in(JAKARTA)
-                                .permit(ended(GRACE.plus(Fence.EXPULSION)))
-                                .evidence(Given.silentSince(Instant.EPOCH)),
+                                .permit(ended(GRACE.plus(Fence.POD_DELETION)))
+                                .observation(Given.silentSince(Instant.EPOCH)),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
                 arguments(
                         "local Patroni gets its chance first",
-                        in(JAKARTA).evidence(Given.down(Duration.ofSeconds(5))),
+                        in(JAKARTA).observation(Given.down(Duration.ofSeconds(5))),
                         FailoverDecision.Hold.class,
                         Reason.AWAITING_LOCAL_PRIMARY),
                 arguments(
                         "the database stays down: the city steps down",
-                        in(JAKARTA).evidence(Given.down(Duration.ofSeconds(6))),
+                        in(JAKARTA).observation(Given.down(Duration.ofSeconds(6))),
                         FailoverDecision.StepDown.class,
                         Reason.DATABASE_DOWN),
                 arguments(
                         "the last reign was short: this city's database gets twice the time",
-                        in(JAKARTA).afterShortReigns(1).evidence(Given.down(Duration.ofSeconds(11))),
+                        in(JAKARTA).afterShortReigns(1).observation(Given.down(Duration.ofSeconds(11))),
                         FailoverDecision.Hold.class,
                         Reason.AWAITING_LOCAL_PRIMARY),
                 arguments(
                         "twice the time is over, too",
-                        in(JAKARTA).afterShortReigns(1).evidence(Given.down(Duration.ofSeconds(12))),
+                        in(JAKARTA).afterShortReigns(1).observation(Given.down(Duration.ofSeconds(12))),
                         FailoverDecision.StepDown.class,
                         Reason.DATABASE_DOWN),
                 arguments(
                         "the time grows eightfold at most",
-                        in(JAKARTA).afterShortReigns(50).evidence(Given.down(Duration.ofSeconds(48))),
+                        in(JAKARTA).afterShortReigns(50).observation(Given.down(Duration.ofSeconds(48))),
                         FailoverDecision.StepDown.class,
                         Reason.DATABASE_DOWN),
                 arguments(
                         "the database stays down and nobody could take over: keep trying",
                         in(JAKARTA)
-                                .evidence(Given.down(Duration.ofSeconds(60)))
+                                .observation(Given.down(Duration.ofSeconds(60)))
                                 .without(BANDUNG)
                                 .without(SURABAYA),
                         FailoverDecision.Hold.class,
@@ -274,16 +289,16 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .holder(BANDUNG, 2)
                                 .permit(new Permit.Primary(1, NOW.minusSeconds(60)))
-                                .evidence(Given.readOnly()),
+                                .observation(Given.readOnly()),
                         FailoverDecision.Hold.class,
                         Reason.AWAITING_NEW_PRIMARY),
                 arguments(
                         "a returning city follows the new primary",
                         in(JAKARTA)
                                 .holder(BANDUNG, 2)
-                                .beacon(beacon(BANDUNG, Beacon.Role.PRIMARY, 1000))
+                                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.PRIMARY, 1000))
                                 .permit(new Permit.Primary(1, NOW.minusSeconds(60)))
-                                .evidence(Given.readOnly()),
+                                .observation(Given.readOnly()),
                         FailoverDecision.Follow.class,
                         Reason.REJOINING),
                 arguments(
@@ -291,12 +306,12 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .holder(BANDUNG, 2)
                                 .permit(new Permit.Primary(1, NOW.minusSeconds(2)))
-                                .evidence(Given.standbyOf(BANDUNG)),
+                                .observation(Given.standbyOf(BANDUNG)),
                         FailoverDecision.MarkStandby.class,
                         Reason.FOLLOWING),
                 arguments(
                         "a loser turns to the new primary",
-                        in(SURABAYA).holder(BANDUNG, 2).beacon(beacon(BANDUNG, Beacon.Role.PRIMARY, 1000)),
+                        in(SURABAYA).holder(BANDUNG, 2).heartbeat(heartbeat(BANDUNG, Heartbeat.Role.PRIMARY, 1000)),
                         FailoverDecision.Follow.class,
                         Reason.REJOINING),
                 arguments(
@@ -315,7 +330,7 @@ class FailoverDeciderTest {
                                 .vacantFor(JUST_NOW)
                                 .permit(new Permit.Primary(2, NOW.plusSeconds(5)))
                                 .seen(2, BANDUNG),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.QUORUM_WIPED),
                 arguments(
                         "the quorum was set back and the key is gone: nobody else is promoted",
@@ -347,19 +362,19 @@ class FailoverDeciderTest {
                         in(BANDUNG)
                                 .holderGone(JUST_NOW)
                                 .renewalSeen(Given.TIMING.permit().plus(GRACE)),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a renewal seen a moment ago doesn't lengthen the count from the key's loss",
                         in(BANDUNG).holderGone(GRACE).renewalSeen(JUST_NOW),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "its fence became unsound after the permit was written, and nothing is promoted yet",
                         in(BANDUNG)
                                 .holder(BANDUNG, 2)
                                 .permit(new Permit.Primary(2, NOW.plusSeconds(10)))
-                                .unsound("failsafe_mode"),
+                                .ineligibleReason("failsafe_mode"),
                         FailoverDecision.StepDown.class,
                         Reason.FENCE_UNSOUND),
                 arguments(
@@ -370,7 +385,7 @@ class FailoverDeciderTest {
                 arguments(
                         "a switchover to the primary city itself is only noted as done",
                         in(JAKARTA).requested(JAKARTA, "move-1"),
-                        FailoverDecision.Note.class,
+                        FailoverDecision.RecordSwitchoverId.class,
                         Reason.SERVING),
                 arguments(
                         "a switchover is honoured once for an id",
@@ -401,11 +416,13 @@ class FailoverDeciderTest {
                                 .vacantFor(JUST_NOW)
                                 .permit(new Permit.Primary(1, NOW.minusSeconds(1)))
                                 .paused(),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a paused policy keeps a primary whose database is down",
-                        in(JAKARTA).evidence(Given.down(Duration.ofSeconds(60))).paused(),
+                        in(JAKARTA)
+                                .observation(Given.down(Duration.ofSeconds(60)))
+                                .paused(),
                         FailoverDecision.Hold.class,
                         Reason.PAUSED),
                 arguments(
@@ -457,21 +474,23 @@ class FailoverDeciderTest {
                         in(BANDUNG)
                                 .holder(BANDUNG, 2)
                                 .permit(new Permit.Primary(2, NOW.plusSeconds(5)))
-                                .evidence(Given.primary())
+                                .observation(Given.primary())
                                 .heldFor(Duration.ofDays(1)),
                         FailoverDecision.Serve.class,
                         Reason.SERVING),
                 arguments(
                         "a switchover to a city far behind waits",
-                        in(JAKARTA).requested(BANDUNG, "move-1").beacon(beacon(BANDUNG, Beacon.Role.STANDBY, 899)),
+                        in(JAKARTA)
+                                .requested(BANDUNG, "move-1")
+                                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 899)),
                         FailoverDecision.Hold.class,
                         Reason.SWITCHOVER_WAITS),
                 arguments(
                         "a switchover to a city whose members share a Node waits",
                         in(JAKARTA)
                                 .requested(BANDUNG, "move-1")
-                                .beacon(beacon(BANDUNG, Beacon.Role.STANDBY, 1000)
-                                        .standing(new Beacon.Standing(
+                                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 1000)
+                                        .standing(new Heartbeat.Standing(
                                                 Optional.of("db-0 and db-1 share the node a"), List.of()))),
                         FailoverDecision.Hold.class,
                         Reason.SWITCHOVER_WAITS),
@@ -480,22 +499,22 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .requested(BANDUNG, "move-1")
                                 .record(onTimeline(2, Given.record(1, JAKARTA)))
-                                .beacon(beacon(BANDUNG, Beacon.Role.STANDBY, 1000)),
+                                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 1000)),
                         FailoverDecision.Hold.class,
                         Reason.SWITCHOVER_WAITS),
                 arguments(
                         "a switchover waits while a member here doesn't answer: nobody could see it stop",
-                        in(JAKARTA).requested(BANDUNG, "move-1").evidence(Given.primaryBesideSilent()),
+                        in(JAKARTA).requested(BANDUNG, "move-1").observation(Given.primaryBesideSilent()),
                         FailoverDecision.Hold.class,
                         Reason.SWITCHOVER_WAITS),
                 arguments(
                         "the permit has ended and no member's Pod is left: they may run on",
-                        in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).evidence(Given.noMembers()),
+                        in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).observation(Given.noMembers()),
                         FailoverDecision.Hold.class,
                         Reason.FENCING),
                 arguments(
                         "the permit has ended and the kubelet says that every member is gone",
-                        in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).evidence(Given.down(Duration.ofSeconds(8))),
+                        in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).observation(Given.down(Duration.ofSeconds(8))),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
                 arguments(
@@ -503,10 +522,10 @@ class FailoverDeciderTest {
                         in(BANDUNG)
                                 .holder(BANDUNG, 2)
                                 .vacantFor(JUST_NOW)
-                                .beacon(Given.fenced(BANDUNG, 2))
+                                .heartbeat(Given.fenced(BANDUNG, 2))
                                 .permit(new Permit.Primary(2, NOW.minusSeconds(3)))
-                                .evidence(Given.readOnly()),
-                        FailoverDecision.Contend.class,
+                                .observation(Given.readOnly()),
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a switchover is written down but Patroni isn't told yet",
@@ -518,7 +537,7 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .handover(BANDUNG, JUST_NOW)
                                 .lastPrimary("member-0")
-                                .evidence(Given.standbyOf(BANDUNG)),
+                                .observation(Given.standbyOf(BANDUNG)),
                         FailoverDecision.StepDown.class,
                         Reason.SWITCHING),
                 arguments(
@@ -527,7 +546,7 @@ class FailoverDeciderTest {
                                 .handover(BANDUNG, JUST_NOW)
                                 .permit(closed(Fence.ADMISSION_LAG))
                                 .lastPrimary("member-0")
-                                .evidence(Given.standbyOf(BANDUNG)),
+                                .observation(Given.standbyOf(BANDUNG)),
                         FailoverDecision.MarkStandby.class,
                         Reason.SWITCHING),
                 arguments(
@@ -535,7 +554,7 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .handover(BANDUNG, JUST_NOW)
                                 .permit(closed(Fence.ADMISSION_LAG.minusMillis(1)))
-                                .evidence(Given.standbyOf(BANDUNG)),
+                                .observation(Given.standbyOf(BANDUNG)),
                         FailoverDecision.Hold.class,
                         Reason.FENCING),
                 arguments(
@@ -543,7 +562,7 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .handover(BANDUNG, JUST_NOW)
                                 .permit(closed(Fence.ADMISSION_LAG))
-                                .evidence(Given.readOnly()),
+                                .observation(Given.readOnly()),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
                 arguments(
@@ -551,7 +570,7 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .handover(BANDUNG, JUST_NOW)
                                 .permit(closed(Fence.ADMISSION_LAG))
-                                .evidence(Given.standbyOn(BANDUNG, 2)),
+                                .observation(Given.standbyOn(BANDUNG, 2)),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
                 arguments(
@@ -559,7 +578,7 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .handover(BANDUNG, JUST_NOW)
                                 .permit(ended(Fence.ADMISSION_LAG))
-                                .evidence(Given.standbyOf(BANDUNG)),
+                                .observation(Given.standbyOf(BANDUNG)),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
                 arguments(
@@ -567,7 +586,7 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .handover(BANDUNG, Duration.ofSeconds(15))
                                 .lastPrimary("a")
-                                .evidence(Given.halfStandbyOf(BANDUNG, "b", "a")),
+                                .observation(Given.halfStandbyOf(BANDUNG, "b", "a")),
                         FailoverDecision.Hold.class,
                         Reason.SWITCHING),
                 arguments(
@@ -575,41 +594,48 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .handover(BANDUNG, JUST_NOW)
                                 .lastPrimary("a")
-                                .evidence(Given.halfStandbyOf(BANDUNG, "a", "b")),
+                                .observation(Given.halfStandbyOf(BANDUNG, "a", "b")),
                         FailoverDecision.StepDown.class,
                         Reason.SWITCHING),
                 arguments(
                         "nobody knows which was primary: all must run",
                         in(JAKARTA)
                                 .handover(BANDUNG, Duration.ofSeconds(15))
-                                .evidence(Given.halfStandbyOf(BANDUNG, "a", "b")),
+                                .observation(Given.halfStandbyOf(BANDUNG, "a", "b")),
                         FailoverDecision.Hold.class,
                         Reason.SWITCHING),
                 arguments(
                         "the permit vanishes in the middle of a planned move: nothing is promoted while the city stands by for another",
                         in(JAKARTA).handover(BANDUNG, JUST_NOW).permit(new Permit.Absent()),
-                        FailoverDecision.CallOff.class,
+                        FailoverDecision.AbortSwitchover.class,
                         Reason.SWITCHOVER_CALLED_OFF),
                 arguments(
                         "a switchover's demotion hangs: it is called off",
-                        in(JAKARTA).handover(BANDUNG, PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW)),
-                        FailoverDecision.CallOff.class,
+                        in(JAKARTA)
+                                .handover(
+                                        BANDUNG,
+                                        PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW)),
+                        FailoverDecision.AbortSwitchover.class,
                         Reason.SWITCHOVER_CALLED_OFF),
                 arguments(
                         "the primary was slow to stop, and has: to go on is quicker than to go back",
                         in(JAKARTA)
-                                .handover(BANDUNG, PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW))
+                                .handover(
+                                        BANDUNG,
+                                        PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW))
                                 .lastPrimary("member-0")
-                                .evidence(Given.standbyOf(BANDUNG)),
+                                .observation(Given.standbyOf(BANDUNG)),
                         FailoverDecision.StepDown.class,
                         Reason.SWITCHING),
                 arguments(
                         "it has stopped, and its successor is gone: it goes on as primary",
                         in(JAKARTA)
-                                .handover(BANDUNG, PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW))
-                                .evidence(Given.standbyOf(BANDUNG))
+                                .handover(
+                                        BANDUNG,
+                                        PatroniTraits.TRAITS.demotionTimeout().plus(JUST_NOW))
+                                .observation(Given.standbyOf(BANDUNG))
                                 .without(BANDUNG),
-                        FailoverDecision.CallOff.class,
+                        FailoverDecision.AbortSwitchover.class,
                         Reason.SWITCHOVER_CALLED_OFF),
                 arguments(
                         "the holder stands by under its own epoch: it hands over",
@@ -622,15 +648,15 @@ class FailoverDeciderTest {
                                 .handover(BANDUNG, JUST_NOW)
                                 .stopped()
                                 .vacantFor(JUST_NOW)
-                                .beacon(fenced(JAKARTA, 1)),
-                        FailoverDecision.Contend.class,
+                                .heartbeat(fenced(JAKARTA, 1)),
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.SWITCHED_OVER),
                 arguments(
                         "the holder was lost before it said where it stopped: a failover like any other",
                         in(BANDUNG)
                                 .handover(BANDUNG, JUST_NOW)
                                 .vacantFor(JUST_NOW)
-                                .beacon(fenced(JAKARTA, 1)),
+                                .heartbeat(fenced(JAKARTA, 1)),
                         FailoverDecision.Hold.class,
                         Reason.YIELDING),
                 arguments(
@@ -639,8 +665,8 @@ class FailoverDeciderTest {
                                 .handover(BANDUNG, JUST_NOW)
                                 .stopped()
                                 .vacantFor(JUST_NOW)
-                                .beacon(fenced(JAKARTA, 1))
-                                .evidence(Given.led(999, 999)),
+                                .heartbeat(fenced(JAKARTA, 1))
+                                .observation(Given.led(999, 999)),
                         FailoverDecision.Hold.class,
                         Reason.CATCHING_UP),
                 arguments(
@@ -649,8 +675,8 @@ class FailoverDeciderTest {
                                 .handover(BANDUNG, JUST_NOW)
                                 .stopped()
                                 .vacantFor(JUST_NOW)
-                                .beacon(fenced(JAKARTA, 1))
-                                .evidence(Given.led(999, 1000)),
+                                .heartbeat(fenced(JAKARTA, 1))
+                                .observation(Given.led(999, 1000)),
                         FailoverDecision.Hold.class,
                         Reason.CATCHING_UP),
                 arguments(
@@ -659,7 +685,7 @@ class FailoverDeciderTest {
                                 .handover(BANDUNG, JUST_NOW)
                                 .stopped()
                                 .vacantFor(JUST_NOW)
-                                .beacon(fenced(JAKARTA, 1))
+                                .heartbeat(fenced(JAKARTA, 1))
                                 .permit(new Permit.Standby(1)),
                         FailoverDecision.Hold.class,
                         Reason.YIELDING),
@@ -668,15 +694,15 @@ class FailoverDeciderTest {
                         in(JAKARTA)
                                 .handover(BANDUNG, JUST_NOW)
                                 .stopped()
-                                .vacantFor(PlannedMove.RIGHT_OF_WAY.plus(JUST_NOW))
-                                .beacon(fenced(JAKARTA, 1))
+                                .vacantFor(Switchover.RESERVED_FOR.plus(JUST_NOW))
+                                .heartbeat(fenced(JAKARTA, 1))
                                 .permit(new Permit.Standby(1)),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.HOLDER_LOST),
                 arguments(
                         "a new estate is adopted by the city that runs its primary",
                         in(JAKARTA).neverAdopted(),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.ADOPTED),
                 arguments(
                         "a new estate waits for all its cities",
@@ -685,13 +711,13 @@ class FailoverDeciderTest {
                         Reason.ADOPTION_AWAITS_CITIES),
                 arguments(
                         "two primaries in a new estate are a human's business",
-                        in(JAKARTA).neverAdopted().beacon(neverSeen(BANDUNG, Beacon.Role.PRIMARY)),
+                        in(JAKARTA).neverAdopted().heartbeat(neverSeen(BANDUNG, Heartbeat.Role.PRIMARY)),
                         FailoverDecision.Hold.class,
                         Reason.TWO_PRIMARIES),
                 arguments(
                         "the quorum's data is lost: the last holder goes on",
                         in(JAKARTA).wiped(),
-                        FailoverDecision.Contend.class,
+                        FailoverDecision.AcquireEpoch.class,
                         Reason.QUORUM_WIPED),
                 arguments(
                         "the quorum's data is lost and a city is missing that may know more: nobody goes on",
@@ -720,7 +746,8 @@ class FailoverDeciderTest {
                 in(BANDUNG).holder(JAKARTA, 4).holderGone(GRACE).decision();
 
         assertEquals(
-                5, assertInstanceOf(FailoverDecision.Contend.class, decision).epoch());
+                5,
+                assertInstanceOf(FailoverDecision.AcquireEpoch.class, decision).epoch());
     }
 
     @Test
@@ -728,25 +755,26 @@ class FailoverDeciderTest {
         FailoverDecision decision = in(JAKARTA).holder(JAKARTA, 7).wiped().decision();
 
         assertEquals(
-                8, assertInstanceOf(FailoverDecision.Contend.class, decision).epoch());
+                8,
+                assertInstanceOf(FailoverDecision.AcquireEpoch.class, decision).epoch());
     }
 
     @Test
     void a_promotion_that_had_no_time_to_be_recorded_goes_before_a_higher_position_on_the_old_timeline() {
-        Beacon promoted = onTimeline(BANDUNG, 2, 1000);
+        Heartbeat promoted = onTimeline(BANDUNG, 2, 1000);
 
         FailoverDecision decision = in(BANDUNG)
                 .holderGone(GRACE)
-                .beacon(promoted)
-                .beacon(beacon(SURABAYA, Beacon.Role.STANDBY, 5000))
+                .heartbeat(promoted)
+                .heartbeat(heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 5000))
                 .decision();
 
-        assertInstanceOf(FailoverDecision.Contend.class, decision);
+        assertInstanceOf(FailoverDecision.AcquireEpoch.class, decision);
     }
 
-    private static Beacon onTimeline(City city, long timeline, long position) {
-        Beacon b = beacon(city, Beacon.Role.STANDBY, position);
-        return new Beacon(
+    private static Heartbeat onTimeline(City city, long timeline, long position) {
+        Heartbeat b = heartbeat(city, Heartbeat.Role.STANDBY, position);
+        return new Heartbeat(
                 b.city(),
                 b.role(),
                 2,
@@ -762,13 +790,13 @@ class FailoverDeciderTest {
     }
 
     /** It was promoted for itself under epoch 1 and never followed the holder of epoch 2. */
-    private static Beacon forked(City city) {
+    private static Heartbeat forked(City city) {
         return onTimeline(city, 2, 5000);
     }
 
-    private static Beacon otherSystem(City city) {
-        Beacon b = beacon(city, Beacon.Role.STANDBY, 1000);
-        return new Beacon(
+    private static Heartbeat otherSystem(City city) {
+        Heartbeat b = heartbeat(city, Heartbeat.Role.STANDBY, 1000);
+        return new Heartbeat(
                 b.city(), b.role(), 2, 2, Optional.of("another"), 1, b.position(), 1, GRACE, 0, 1, Optional.empty());
     }
 
@@ -781,22 +809,22 @@ class FailoverDeciderTest {
         return new Permit.Primary(1, ended(ago).until(), true);
     }
 
-    private static Beacon unsound(City city) {
-        Beacon b = beacon(city, Beacon.Role.STANDBY, 1000);
-        return new Beacon(
+    private static Heartbeat unsound(City city) {
+        Heartbeat b = heartbeat(city, Heartbeat.Role.STANDBY, 1000);
+        return new Heartbeat(
                 b.city(), b.role(), 2, 2, b.systemIdentifier(), 1, b.position(), 1, GRACE, 0, 1, Optional.of("paused"));
     }
 
-    private static Beacon neverSeen(City city, Beacon.Role role) {
-        Beacon b = beacon(city, role, 1000);
-        return new Beacon(city, role, 2, 2, b.systemIdentifier(), 1, b.position(), 1, GRACE, 0, 0, Optional.empty());
+    private static Heartbeat neverSeen(City city, Heartbeat.Role role) {
+        Heartbeat b = heartbeat(city, role, 1000);
+        return new Heartbeat(city, role, 2, 2, b.systemIdentifier(), 1, b.position(), 1, GRACE, 0, 0, Optional.empty());
     }
 
     /** The database of a city that stepped down because it died. */
-    private static Beacon down(Beacon b) {
-        return new Beacon(
+    private static Heartbeat down(Heartbeat b) {
+        return new Heartbeat(
                 b.city(),
-                Beacon.Role.UNKNOWN,
+                Heartbeat.Role.UNKNOWN,
                 2,
                 0,
                 Optional.empty(),
@@ -810,6 +838,6 @@ class FailoverDeciderTest {
     }
 
     private static EpochRecord onTimeline(long timeline, EpochRecord r) {
-        return r.renewed(timeline, r.position(), r.floor(), r.fenceGrace(), r.lease(), r.lineage());
+        return r.renewed(timeline, r.position(), r.floor(), r.fenceGrace(), r.lease(), r.timelines());
     }
 }

@@ -1,17 +1,20 @@
 package dev.siaga.rules.failover;
 
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
 import java.util.Optional;
 
 /** Members in the words of the tests. */
-final class Members {
+public final class Members {
     private Members() {}
 
-    static Member member(String name, Member.Role role, long position, boolean promotable) {
+    public static Member member(String name, Member.Role role, long position, boolean promotable) {
         return member(name, role, position, promotable, Followers.UNKNOWN);
     }
 
     /** One that others stream from. */
-    static Member feeding(String name, Member.Role role, Followers followers) {
+    public static Member feeding(String name, Member.Role role, Followers followers) {
         return member(name, role, 1000, true, followers);
     }
 

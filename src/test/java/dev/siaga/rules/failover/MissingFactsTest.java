@@ -6,7 +6,12 @@ import static dev.siaga.rules.failover.Given.SURABAYA;
 import static dev.siaga.rules.failover.Given.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.rules.failover.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverDecision.Hold;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Altered;
 import java.util.Map;
@@ -14,11 +19,11 @@ import org.junit.jupiter.api.Test;
 
 /** A city that lacks something to decide by changes nothing, and says what it lacks. */
 class MissingFactsTest {
-    private static final Evidence BLIND = new Evidence.Blind("the Pods can't be listed");
+    private static final Observation BLIND = new Observation.Missing("the Pods can't be listed");
 
     @Test
     void a_standby_city_names_the_city_cluster_that_it_needs_to_follow_the_primary() {
-        var given = in(BANDUNG).evidence(Given.standbyOf(SURABAYA));
+        var given = in(BANDUNG).observation(Given.standbyOf(SURABAYA));
 
         assertEquals(
                 new Hold(Reason.UPSTREAM_UNKNOWN, "there is no CityCluster jakarta to stream from: apply it"),
@@ -39,7 +44,7 @@ class MissingFactsTest {
                 new Hold(
                         Reason.LOCAL_CITY_UNOBSERVED,
                         "this city's Patroni can't be observed: the Pods can't be listed"),
-                in(JAKARTA).evidence(BLIND).decision());
+                in(JAKARTA).observation(BLIND).decision());
     }
 
     @Test
@@ -47,15 +52,15 @@ class MissingFactsTest {
         assertEquals(
                 new Hold(
                         Reason.LOCAL_CITY_UNOBSERVED, "no Patroni member of this city answers; a is silent: timed out"),
-                in(BANDUNG).evidence(Given.silentSince(Given.NOW)).decision());
+                in(BANDUNG).observation(Given.silentSince(Given.NOW)).decision());
     }
 
     @Test
     void a_new_estate_without_a_primary_is_given_none() {
         var given = in(JAKARTA)
-                .beacon(Given.beacon(JAKARTA, Beacon.Role.STANDBY, 1000))
+                .heartbeat(Given.heartbeat(JAKARTA, Heartbeat.Role.STANDBY, 1000))
                 .neverAdopted()
-                .evidence(Given.standbyOf(BANDUNG));
+                .observation(Given.standbyOf(BANDUNG));
 
         assertEquals(
                 new Hold(

@@ -4,6 +4,11 @@ import static dev.siaga.rules.failover.Given.JAKARTA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.patroni.Reported;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +40,11 @@ class PassedOverTest {
     }
 
     private static Reason reason(Member... members) {
-        Evidence evidence = new Evidence.Observed(
+        Observation observation = new Observation.Observed(
                 Given.NOW, List.of(members), Optional.of(Given.settings(Optional.empty())), Duration.ofSeconds(6));
         Snapshot snapshot = Given.in(JAKARTA)
                 .permit(new Permit.Primary(1, Given.NOW.plusSeconds(5), false, Optional.of("db-1")))
-                .evidence(evidence)
+                .observation(observation)
                 .without(Given.BANDUNG)
                 .without(Given.SURABAYA)
                 .snapshot();

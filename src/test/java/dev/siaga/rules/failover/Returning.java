@@ -4,11 +4,21 @@ import static dev.siaga.rules.failover.Given.BANDUNG;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.NOW;
 import static dev.siaga.rules.failover.Given.SYSTEM;
-import static dev.siaga.rules.failover.Given.beacon;
+import static dev.siaga.rules.failover.Given.heartbeat;
 import static dev.siaga.rules.failover.Given.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Followers;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,30 +26,30 @@ import java.util.List;
 import java.util.Optional;
 
 /** Jakarta was primary under epoch 1 until a minute ago and comes back; Bandung took over at position 1000 with timeline 2. */
-final class Returning {
-    static final Instant ENDED = NOW.minusSeconds(60);
-    static final Instant LAST_COMMIT = NOW.minusSeconds(62);
+public final class Returning {
+    public static final Instant ENDED = NOW.minusSeconds(60);
+    public static final Instant LAST_COMMIT = NOW.minusSeconds(62);
 
     private Returning() {}
 
-    static Given returning(Member member) {
+    public static Given returning(Member member) {
         return with(Optional.empty(), member);
     }
 
-    static Given following(Member member) {
+    public static Given following(Member member) {
         return with(Optional.of(BANDUNG), member);
     }
 
-    static Given with(Optional<City> following, Member member) {
+    public static Given with(Optional<City> following, Member member) {
         return in(JAKARTA)
                 .holder(BANDUNG, 2)
-                .beacon(beacon(BANDUNG, Beacon.Role.PRIMARY, 1200))
+                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.PRIMARY, 1200))
                 .permit(new Permit.Primary(1, ENDED))
-                .evidence(new Evidence.Observed(
+                .observation(new Observation.Observed(
                         NOW, List.of(member), Optional.of(Given.settings(following)), Duration.ZERO));
     }
 
-    static Member running(long timeline, long position) {
+    public static Member running(long timeline, long position) {
         return new Member.Running(
                 "a",
                 "10.0.0.1",
@@ -53,26 +63,26 @@ final class Returning {
                 Followers.UNKNOWN);
     }
 
-    static EpochRecord unbranched() {
-        return of(Lineage.UNKNOWN);
+    public static EpochRecord unbranched() {
+        return of(TimelineHistory.UNKNOWN);
     }
 
-    static EpochRecord branched(Lineage.Branch branch) {
-        return of(Lineage.UNKNOWN.with(branch));
+    public static EpochRecord branched(TimelineHistory.Branch branch) {
+        return of(TimelineHistory.UNKNOWN.with(branch));
     }
 
-    static EpochRecord of(Lineage lineage) {
+    public static EpochRecord of(TimelineHistory timelines) {
         EpochRecord record = Given.record(2, BANDUNG);
         return record.renewed(
-                record.timeline(), record.position(), record.floor(), record.fenceGrace(), record.lease(), lineage);
+                record.timeline(), record.position(), record.floor(), record.fenceGrace(), record.lease(), timelines);
     }
 
-    static Beacon at(long timeline, Beacon b) {
+    public static Heartbeat at(long timeline, Heartbeat b) {
         return at(timeline, b.permitEpoch(), b);
     }
 
-    static Beacon at(long timeline, long permitEpoch, Beacon b) {
-        return new Beacon(
+    public static Heartbeat at(long timeline, long permitEpoch, Heartbeat b) {
+        return new Heartbeat(
                 b.city(),
                 b.role(),
                 b.members(),
@@ -84,18 +94,18 @@ final class Returning {
                 b.fenceGrace(),
                 b.fencedEpoch(),
                 b.highestEpoch(),
-                b.unsound());
+                b.ineligibleReason());
     }
 
-    static FailoverDecision.Follow follows(Given given) {
+    public static FailoverDecision.Follow follows(Given given) {
         return assertInstanceOf(FailoverDecision.Follow.class, given.decision());
     }
 
-    static void reclones(Given given) {
+    public static void reclones(Given given) {
         assertInstanceOf(FailoverDecision.Reclone.class, given.decision());
     }
 
-    static void holds(Reason reason, Given given) {
+    public static void holds(Reason reason, Given given) {
         assertEquals(
                 reason,
                 assertInstanceOf(FailoverDecision.Hold.class, given.decision()).reason());

@@ -7,6 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.dice.Dice;
 import dev.siaga.dice.Tries;
+import dev.siaga.rules.failover.eligibility.CandidateRanking;
+import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.DiscardPolicy;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Altered;
 import java.time.Duration;
@@ -27,7 +44,7 @@ class SafetyProperties {
             Snapshot alone = with(s, new Quorum.Unreachable("cut off", Duration.ofSeconds(1), false));
 
             FailoverDecision decision = FailoverDecider.decide(alone);
-            boolean fences = decision instanceof FailoverDecision.Expel
+            boolean fences = decision instanceof FailoverDecision.DeleteUnfencedPods
                     && s.permit() instanceof Permit.Primary p
                     && p.endedAt(s.now());
             assertTrue(decision instanceof FailoverDecision.Hold || fences, () -> "I3: " + alone);
@@ -38,7 +55,7 @@ class SafetyProperties {
     void nobody_contends_before_the_last_holder_is_certainly_fenced() {
         Tries.of(TRIES, dice -> {
             Snapshot s = snapshot(dice);
-            if (FailoverDecider.decide(s) instanceof FailoverDecision.Contend contend
+            if (FailoverDecider.decide(s) instanceof FailoverDecision.AcquireEpoch contend
                     && s.quorum() instanceof Quorum.Reachable q
                     && (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.SWITCHED_OVER)) {
                 EpochRecord last = q.epoch().orElseThrow();
@@ -47,7 +64,7 @@ class SafetyProperties {
                         last.city().equals(s.self())
                                 || q.holderGoneFor().compareTo(last.fenceGrace()) >= 0
                                 || q.lastRenewalSeen().compareTo(last.lease().plus(last.fenceGrace())) >= 0
-                                || q.beacons().get(last.city()).fencedEpoch() >= last.epoch(),
+                                || q.heartbeats().get(last.city()).fencedEpoch() >= last.epoch(),
                         () -> "I2: " + s);
                 assertEquals(last.epoch() + 1, contend.epoch());
             }
@@ -61,7 +78,7 @@ class SafetyProperties {
             long contenders = Given.CITIES.stream()
                     .map(city -> seenFrom(s, city))
                     .map(FailoverDecider::decide)
-                    .filter(FailoverDecision.Contend.class::isInstance)
+                    .filter(FailoverDecision.AcquireEpoch.class::isInstance)
                     .filter(d -> d.reason()
                             != Reason.QUORUM_WIPED) // judged by what each city remembers, not by what it reads
                     .count();
@@ -77,7 +94,7 @@ class SafetyProperties {
             if (s.quorum() instanceof Quorum.Reachable q && q.setBack()) {
                 FailoverDecision decision = FailoverDecider.decide(s);
                 boolean serving = s.permit() instanceof Permit.Primary p && !p.endedAt(s.now());
-                assertFalse(decision instanceof FailoverDecision.Contend, () -> "I1: " + s);
+                assertFalse(decision instanceof FailoverDecision.AcquireEpoch, () -> "I1: " + s);
                 assertFalse(decision instanceof FailoverDecision.Promote && !serving, () -> "I1: " + s);
             }
         });
@@ -87,10 +104,10 @@ class SafetyProperties {
     void a_planned_move_loses_nothing() {
         Tries.of(TRIES, dice -> {
             Snapshot s = snapshot(dice);
-            if (FailoverDecider.decide(s) instanceof FailoverDecision.Contend contend
+            if (FailoverDecider.decide(s) instanceof FailoverDecision.AcquireEpoch contend
                     && contend.reason() == Reason.SWITCHED_OVER) {
                 Quorum.Reachable q = (Quorum.Reachable) s.quorum();
-                Beacon self = q.beacons().get(s.self());
+                Heartbeat self = q.heartbeats().get(s.self());
                 assertTrue(self.position().compareTo(q.epoch().orElseThrow().position()) >= 0, () -> "I4: " + s);
             }
         });
@@ -120,7 +137,7 @@ class SafetyProperties {
                     && release.reason() != Reason.QUORUM_WIPED) {
                 assertTrue(
                         Fence.closed(
-                                s.permit(), s.evidence(), s.now(), s.estate().timing()),
+                                s.permit(), s.observation(), s.now(), s.estate().timing()),
                         () -> "I2: " + s);
             }
         });
@@ -132,14 +149,16 @@ class SafetyProperties {
             Snapshot s = snapshot(dice);
             if (FailoverDecider.decide(s) instanceof FailoverDecision.MarkStandby mark) {
                 assertFalse(s.permit() instanceof Permit.Primary p && !p.endedAt(s.now()), () -> "I1: " + s);
-                boolean stopped = s.evidence() instanceof Evidence.Observed seen
+                boolean stopped = s.observation() instanceof Observation.Observed seen
                         && seen.members().stream().allMatch(Member::certainlyReadOnly)
-                        && seen.settings().flatMap(Evidence.Settings::standbyOf).isPresent();
+                        && seen.settings()
+                                .flatMap(Observation.Settings::standbyOf)
+                                .isPresent();
                 assertTrue(
                         stopped
                                 || Fence.closed(
                                         s.permit(),
-                                        s.evidence(),
+                                        s.observation(),
                                         s.now(),
                                         s.estate().timing()),
                         () -> "I1: " + s);
@@ -152,10 +171,10 @@ class SafetyProperties {
     void a_silent_member_is_never_taken_for_a_fenced_one() {
         Tries.of(TRIES, dice -> {
             Snapshot s = snapshot(dice);
-            Evidence silent = new Evidence.Observed(
+            Observation silent = new Observation.Observed(
                     Given.NOW,
                     List.of(new Member.Silent("a", "timed out"), new Member.Silent("b", "timed out")),
-                    s.evidence().settings(),
+                    s.observation().settings(),
                     Duration.ZERO);
             Permit justEnded = new Permit.Primary(1, Given.NOW.minusMillis(1));
             assertFalse(Fence.closed(justEnded, silent, Given.NOW, Given.TIMING));
@@ -171,8 +190,8 @@ class SafetyProperties {
                 assertEquals(Optional.of(new Quorum.Holder(s.self(), close.epoch())), q.holder());
                 assertTrue(s.permit() instanceof Permit.Primary p && !p.endedAt(s.now()), s::toString);
                 assertEquals(
-                        Beacon.Services.DOWN,
-                        q.beacons().get(s.self()).standing().services());
+                        Heartbeat.Services.DOWN,
+                        q.heartbeats().get(s.self()).standing().services());
                 assertEquals(Estate.OnServicesDown.READ_ONLY, s.estate().onServicesDown());
                 assertFalse(s.estate().paused() || s.estate().dryRun(), "a human has forbidden it");
             }
@@ -184,7 +203,7 @@ class SafetyProperties {
         Tries.of(TRIES, dice -> {
             Snapshot s = snapshot(dice);
             if (FailoverDecider.decide(s) instanceof FailoverDecision.OpenWrites) {
-                assertTrue(s.evidence().settings().orElseThrow().marked(), s::toString);
+                assertTrue(s.observation().settings().orElseThrow().marked(), s::toString);
             }
         });
     }
@@ -197,12 +216,12 @@ class SafetyProperties {
             if (FailoverDecider.decide(s) instanceof FailoverDecision.Demote demote
                     && demote.id().startsWith("services-down")) {
                 Quorum.Reachable q = (Quorum.Reachable) s.quorum();
-                Beacon target = q.beacons().get(demote.to());
+                Heartbeat target = q.heartbeats().get(demote.to());
                 assertEquals(
-                        Beacon.Services.DOWN,
-                        q.beacons().get(s.self()).standing().services());
-                assertEquals(Beacon.Services.WORKING, target.standing().services());
-                assertTrue(target.canBePromoted() && target.role() == Beacon.Role.STANDBY, s::toString);
+                        Heartbeat.Services.DOWN,
+                        q.heartbeats().get(s.self()).standing().services());
+                assertEquals(Heartbeat.Services.WORKING, target.standing().services());
+                assertTrue(target.canBePromoted() && target.role() == Heartbeat.Role.STANDBY, s::toString);
                 assertTrue(
                         CandidateRanking.beyondRecoveryPoint(
                                         s.estate(), q.epoch().orElseThrow(), target)
@@ -217,7 +236,7 @@ class SafetyProperties {
     void the_epoch_never_goes_back() {
         Tries.of(TRIES, dice -> {
             Snapshot s = snapshot(dice);
-            if (FailoverDecider.decide(s) instanceof FailoverDecision.Contend contend
+            if (FailoverDecider.decide(s) instanceof FailoverDecision.AcquireEpoch contend
                     && s.quorum() instanceof Quorum.Reachable q) {
                 assertTrue(contend.epoch() > q.epoch().map(EpochRecord::epoch).orElse(0L));
                 assertTrue(contend.epoch() > s.permit().epoch() || q.epoch().isEmpty(), () -> "below the permit: " + s);
@@ -252,7 +271,8 @@ class SafetyProperties {
                 e.nearest(),
                 Estate.Commits.ALONE,
                 false,
-                DiscardPolicy.KEEP, PatroniTraits.TRAITS);
+                DiscardPolicy.KEEP,
+                PatroniTraits.TRAITS);
         return new Snapshot(
                 self,
                 estate,
@@ -298,14 +318,14 @@ class SafetyProperties {
                 dice.maybe(0.3, () -> handover(dice)),
                 Given.NOW.minusSeconds(floor < 1000 ? 60 : 3600),
                 dice.coin(),
-                timeline == 1 ? Lineage.UNKNOWN : lineage(number, floor),
+                timeline == 1 ? TimelineHistory.UNKNOWN : lineage(number, floor),
                 Duration.ZERO,
                 0,
-                Receipts.NONE);
+                SyncStandbySet.NONE);
     }
 
-    private static Lineage lineage(long epoch, long at) {
-        return Lineage.UNKNOWN.with(new Lineage.Branch(2, new Lsn(at), epoch, false));
+    private static TimelineHistory lineage(long epoch, long at) {
+        return TimelineHistory.UNKNOWN.with(new TimelineHistory.Branch(2, new Lsn(at), epoch, false));
     }
 
     private static EpochRecord.Handover handover(Dice dice) {
@@ -313,16 +333,16 @@ class SafetyProperties {
                 dice.of(Given.CITIES), "move-1", Given.NOW.minusSeconds(dice.between(0, 30)), dice.coin());
     }
 
-    private static Map<City, Beacon> beacons(Dice dice) {
-        Map<City, Beacon> known = new HashMap<>();
+    private static Map<City, Heartbeat> beacons(Dice dice) {
+        Map<City, Heartbeat> known = new HashMap<>();
         Given.CITIES.forEach(city -> dice.maybe(0.95, () -> beacon(dice, city)).ifPresent(b -> known.put(city, b)));
         return Map.copyOf(known);
     }
 
-    private static Beacon beacon(Dice dice, City city) {
-        return new Beacon(
+    private static Heartbeat beacon(Dice dice, City city) {
+        return new Heartbeat(
                 city,
-                dice.of(Beacon.Role.class),
+                dice.of(Heartbeat.Role.class),
                 2,
                 dice.between(0, 2),
                 Optional.of(Given.SYSTEM),
@@ -333,7 +353,7 @@ class SafetyProperties {
                 dice.between(0L, 4),
                 dice.between(0L, 4),
                 dice.maybe(1 / 3.0, () -> "paused"),
-                new Beacon.Standing(Optional.empty(), dice.of(Beacon.Services.class), List.of()),
+                new Heartbeat.Standing(Optional.empty(), dice.of(Heartbeat.Services.class), List.of()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
@@ -349,10 +369,10 @@ class SafetyProperties {
         };
     }
 
-    private static Evidence evidence(Dice dice) {
+    private static Observation evidence(Dice dice) {
         Duration ago = Duration.ofSeconds(dice.between(0, 30));
         return switch (dice.between(0, 2)) {
-            case 0 -> new Evidence.Blind("no answer");
+            case 0 -> new Observation.Missing("no answer");
             case 1 -> Given.down(ago);
             default ->
                 writing(
@@ -362,13 +382,13 @@ class SafetyProperties {
                                 ago,
                                 dice.of(Member.Role.class),
                                 dice.of(Member.Role.class)),
-                        dice.of(Evidence.Writes.class));
+                        dice.of(Observation.Writes.class));
         };
     }
 
-    private static Evidence writing(Evidence evidence, Evidence.Writes writes) {
-        Evidence.Observed seen = (Evidence.Observed) evidence;
-        return new Evidence.Observed(
+    private static Observation writing(Observation observation, Observation.Writes writes) {
+        Observation.Observed seen = (Observation.Observed) observation;
+        return new Observation.Observed(
                 seen.at(),
                 seen.members(),
                 seen.settings().map(settings -> Given.settings(settings, writes)),

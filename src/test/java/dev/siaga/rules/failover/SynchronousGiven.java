@@ -4,6 +4,16 @@ import static dev.siaga.rules.failover.Given.BANDUNG;
 import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.SURABAYA;
 
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.Streams;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.WalReceiverStopped;
 import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Altered;
 import java.time.Duration;
@@ -13,30 +23,30 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Snapshots of an estate whose commits wait for other cities; Jakarta holds primacy, and each city's member has its name. */
-final class SynchronousGiven {
-    static final Receipts PROVED = new Receipts(
+public final class SynchronousGiven {
+    public static final SyncStandbySet PROVED = new SyncStandbySet(
             true,
             Map.of(JAKARTA, Set.of("member-0"), BANDUNG, Set.of("bandung-0"), SURABAYA, Set.of("surabaya-0")),
             0,
             false);
-    static final Receipts SUSPECTED = PROVED.suspect();
+    public static final SyncStandbySet SUSPECTED = PROVED.suspect();
 
     private SynchronousGiven() {}
 
-    static EpochRecord record(Receipts receipts) {
-        return Given.record(1, JAKARTA).received(receipts);
+    public static EpochRecord record(SyncStandbySet syncStandbys) {
+        return Given.record(1, JAKARTA).received(syncStandbys);
     }
 
     /** The same look, but that commits wait for these. */
-    static Evidence lookAwaiting(Evidence seen, Evidence.Awaited awaited) {
-        return new Evidence.Observed(
-                ((Evidence.Observed) seen).at(), seen.members(), awaiting(seen, awaited), Duration.ZERO);
+    public static Observation lookAwaiting(Observation seen, Observation.SyncStandbyNames awaited) {
+        return new Observation.Observed(
+                ((Observation.Observed) seen).at(), seen.members(), awaiting(seen, awaited), Duration.ZERO);
     }
 
     /** What the evidence says of Patroni's configuration, but that commits wait for these. */
-    static Optional<Evidence.Settings> awaiting(Evidence seen, Evidence.Awaited awaited) {
+    public static Optional<Observation.Settings> awaiting(Observation seen, Observation.SyncStandbyNames awaited) {
         return seen.settings()
-                .map(s -> new Evidence.Settings(
+                .map(s -> new Observation.Settings(
                         s.timing(),
                         false,
                         false,
@@ -48,37 +58,39 @@ final class SynchronousGiven {
     }
 
     /** A city that stands by, and is told to follow nobody. */
-    static Evidence receivingNothing() {
-        Evidence.Observed seen = (Evidence.Observed) Given.standbyOf(JAKARTA);
-        return new Evidence.Observed(
+    public static Observation receivingNothing() {
+        Observation.Observed seen = (Observation.Observed) Given.standbyOf(JAKARTA);
+        return new Observation.Observed(
                 seen.at(),
                 seen.members(),
                 seen.settings()
-                        .map(s -> new Evidence.Settings(
+                        .map(s -> new Observation.Settings(
                                 s.timing(),
                                 false,
                                 false,
-                                Optional.of(
-                                        new Evidence.Following(Optional.of(Estate.Upstream.NOWHERE), Optional.empty())),
+                                Optional.of(new Observation.Following(
+                                        Optional.of(Estate.Upstream.NOWHERE), Optional.empty())),
                                 s.clockSkew(),
                                 s.oldestVersion())),
                 Duration.ZERO);
     }
 
     /** A city that has sealed itself off, and how far its log goes. */
-    static Beacon sealed(City city, long position) {
-        return Given.beacon(city, Beacon.Role.STANDBY, position)
-                .receiving(Optional.of(city + "-0"), Optional.of(new Seal(1, 1, Set.of(city + "-0"), false)));
+    public static Heartbeat stoppedReceiving(City city, long position) {
+        return Given.heartbeat(city, Heartbeat.Role.STANDBY, position)
+                .receiving(
+                        Optional.of(city + "-0"),
+                        Optional.of(new WalReceiverStopped(1, 1, Set.of(city + "-0"), false)));
     }
 
     /** The same, of a city that may not be promoted. */
-    static Beacon unfit(City city, long position) {
-        return Given.beacon(city, Beacon.Role.UNKNOWN, position)
-                .receiving(Optional.empty(), sealed(city, position).seal());
+    public static Heartbeat unfit(City city, long position) {
+        return Given.heartbeat(city, Heartbeat.Role.UNKNOWN, position)
+                .receiving(Optional.empty(), stoppedReceiving(city, position).receiverStopped());
     }
 
     /** A primary that hasn't been reached since it was last heard of. */
-    static Streams lost(Optional<String> deaf) {
+    public static Streams lost(Optional<String> stoppedReceiver) {
         return new Streams(
                 Map.of(),
                 Duration.ZERO,
@@ -86,17 +98,17 @@ final class SynchronousGiven {
                 Optional.empty(),
                 Duration.ZERO,
                 Optional.of(Duration.ZERO),
-                deaf,
+                stoppedReceiver,
                 List.of(),
                 List.of(),
                 Optional.empty());
     }
 
-    static FailoverDecision decision(Given given, Streams streams) {
+    public static FailoverDecision decision(Given given, Streams streams) {
         return decision(given, streams, Estate.Commits.WAIT);
     }
 
-    static FailoverDecision decision(Given given, Streams streams, Estate.Commits commits) {
+    public static FailoverDecision decision(Given given, Streams streams, Estate.Commits commits) {
         return FailoverDecider.decide(snapshot(given, streams, commits));
     }
 
@@ -112,13 +124,13 @@ final class SynchronousGiven {
                         .flatMap(_ -> s.quorum() instanceof Quorum.Reachable q
                                 ? Optional.of(q.lastRenewalSeen())
                                 : Optional.empty()),
-                streams.deaf(),
-                streams.detours(),
+                streams.stoppedReceiver(),
+                streams.cascades(),
                 List.of(),
                 streams.notWaiting());
     }
 
-    static Snapshot snapshot(Given given, Streams streams, Estate.Commits commits) {
+    public static Snapshot snapshot(Given given, Streams streams, Estate.Commits commits) {
         Snapshot s = given.snapshot();
         return new Altered(s).with(commits).with(silentAsSeen(s, streams)).snapshot();
     }

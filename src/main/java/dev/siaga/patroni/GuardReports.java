@@ -1,0 +1,68 @@
+package dev.siaga.patroni;
+
+import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.patroni.GuardReport.WalCopy;
+import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.quorum.Moves;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Storage;
+import dev.siaga.rules.failover.model.TimelineHistory;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes what the members' guards report: rewinds that wait, copies of WAL, and the transactions in them. */
+record GuardReports(PatroniMembers members, Moves moves) {
+    void read(EstateRuntime estate) {
+        List<Storage.WaitingRewind> waiting = new ArrayList<>();
+        for (Pod pod : members.pods(estate.local()).orElse(List.of())) {
+            String member = pod.getMetadata().getName();
+            GuardReport.waiting(member, pod.getMetadata().getAnnotations()).ifPresent(waiting::add);
+            GuardReport.copies(pod.getMetadata().getAnnotations()).forEach(copy -> kept(estate, member, copy));
+        }
+        estate.affairs().storage().waiting(waiting);
+    }
+
+    private void kept(EstateRuntime estate, String member, WalCopy copy) {
+        Optional<TimelineHistory> timelines = estate.reading().epoch().map(EpochRecord::timelines);
+        if (timelines.isEmpty()) {
+            return;
+        }
+        Optional<TimelineHistory.Branch> fork = timelines.get().branches().stream()
+                .filter(branch -> branch.parent() == copy.forkTimeline()
+                        && branch.begunAt().equals(copy.fork()))
+                .findFirst();
+        estate.affairs()
+                .storage()
+                .kept(new KeptCopy(
+                        KeptCopy.WAL,
+                        copy.folder(),
+                        member,
+                        copy.createdAt().toString(),
+                        copy.expiresAt().toString(),
+                        fork.map(TimelineHistory.Branch::epoch).orElse(null),
+                        copy.timeline(),
+                        copy.transactions().orElse(null),
+                        copy.report().orElse(null)));
+        // A later timeline of an epoch comes from a failover inside its city.
+        fork.filter(branch -> timelines.get().leftAfter(branch.epoch() - 1).equals(fork))
+                .ifPresent(branch -> copy.transactions()
+                        .ifPresent(count ->
+                                report(estate, branch.epoch(), new PrimaryChange.Transactions(count, copy.rows()))));
+    }
+
+    /** Each member reports what it had, and the old primary had most. */
+    private void report(EstateRuntime estate, long epoch, PrimaryChange.Transactions lost) {
+        boolean news = estate.reading().moves().stream()
+                .filter(move -> move.epoch() == epoch && move.from().equals(Optional.of(estate.self())))
+                .anyMatch(move -> move.transactions()
+                        .filter(known -> known.count() >= lost.count())
+                        .isEmpty());
+        if (news) {
+            moves.listed(estate, epoch, lost);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.siaga.patroni;
+
+import dev.siaga.adapter.patroni.PatroniAccess;
+import dev.siaga.adapter.patroni.PatroniClient;
+import dev.siaga.adapter.wire.Validity;
+import dev.siaga.engine.Engine;
+import dev.siaga.engine.Order;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.LocalCity;
+import dev.siaga.estate.TrafficPlan.Check;
+import dev.siaga.quorum.Moves;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Storage;
+import dev.siaga.rules.failover.model.TimelineHistory;
+import io.fabric8.kubernetes.api.model.Pod;
+import jakarta.inject.Singleton;
+import java.security.cert.Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Patroni, whether it is installed by hand or by a PostgreSQL operator. */
+@Singleton
+public class PatroniEngine implements Engine {
+    private final PatroniClient patroni;
+    private final PatroniMembers members;
+    private final PatroniAnnotations notes;
+    private final PatroniPoller poller;
+    private final StorageInspector inspector;
+    private final PatroniOrders orders;
+    private final GuardReports guards;
+    private final List<Check> checks;
+
+    public PatroniEngine(
+            PatroniClient patroni,
+            PatroniMembers members,
+            PatroniAnnotations notes,
+            PatroniPoller poller,
+            StorageInspector inspector,
+            PatroniOrders orders,
+            Moves moves,
+            WriteAccessCheck access,
+            CommitSettingsPoll commits) {
+        this.patroni = patroni;
+        this.members = members;
+        this.notes = notes;
+        this.poller = poller;
+        this.inspector = inspector;
+        this.orders = orders;
+        this.guards = new GuardReports(members, moves);
+        this.checks = List.of(
+                new Check("asking whether Patroni takes changes", access::due, access::attempt),
+                new Check("reading the settings of commits", commits::due, commits::poll));
+    }
+
+    @Override
+    public void poll(EstateRuntime estate) {
+        poller.poll(estate);
+    }
+
+    @Override
+    public boolean pollCanWait(EstateRuntime estate) {
+        return poller.canWait(estate);
+    }
+
+    @Override
+    public List<Check> checks() {
+        return checks;
+    }
+
+    @Override
+    public Optional<String> execute(EstateRuntime estate, Order order) {
+        return orders.execute(estate, order);
+    }
+
+    @Override
+    public Optional<List<Pod>> pods(LocalCity city) {
+        return members.pods(city);
+    }
+
+    @Override
+    public Map<String, String> selector(LocalCity city) {
+        return members.selector(city);
+    }
+
+    @Override
+    public boolean configuredAsStandby(LocalCity city) {
+        return notes.standBy(city);
+    }
+
+    @Override
+    public boolean configuredAsPrimary(LocalCity city) {
+        return notes.promotes(city);
+    }
+
+    @Override
+    public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean copy) {
+        return inspector.inspect(estate, discard, copy);
+    }
+
+    @Override
+    public void readCopies(EstateRuntime estate) {
+        guards.read(estate);
+    }
+
+    @Override
+    public void expireCopies(EstateRuntime estate) {
+        inspector.expire(estate);
+    }
+
+    @Override
+    public Divergence refine(EstateRuntime estate, Divergence shown) {
+        return WalEndTags.exact(
+                shown, estate.evidence().furthest().map(Member.Running::name), WalEndTags.of(members, estate));
+    }
+
+    @Override
+    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork) {
+        return WalEndTags.byTags(fork, WalEndTags.of(members, estate).values());
+    }
+
+    /** A member is asked which one it shows: Patroni reads a renewed file only at a reload. */
+    @Override
+    public List<Certificate> certificates(LocalCity city) {
+        List<Pod> pods =
+                members.pods(city).filter(_ -> city.caSecret().isPresent()).orElse(List.of());
+        Stream<Certificate> shown = pods.stream()
+                .flatMap(pod -> members
+                        .member(city, pod)
+                        .flatMap(patroni::certificate)
+                        .map(validity ->
+                                new Certificate("patroni", pod.getMetadata().getName(), validity))
+                        .stream());
+        // All members are shown the same one.
+        Optional<Certificate> own = pods.stream()
+                .flatMap(pod -> members.member(city, pod).stream())
+                .findFirst()
+                .flatMap(any -> any.access().tls())
+                .flatMap(PatroniAccess.Tls::client)
+                .flatMap(client -> Validity.ofChain(client.certificate()))
+                .map(validity -> new Certificate("patroni-client", "", validity));
+        return Stream.concat(shown, own.stream()).toList();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.siaga.patroni;
+
+import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.patroni.MemberRecord;
+import dev.siaga.adapter.patroni.Retention;
+import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.LocalCity;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.Storage.Copy;
+import dev.siaga.rules.failover.model.Storage.Inspection;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds out what a discard would destroy, and whether a copy outlives it. */
+@Singleton
+public class StorageInspector {
+    private final PatroniMembers members;
+    private final PatroniAnnotations notes;
+    private final DataClaims claims;
+    private final VolumeCopies volumes;
+
+    public StorageInspector(KubernetesClient client, PatroniMembers members, PatroniAnnotations notes) {
+        this.members = members;
+        this.notes = notes;
+        this.claims = new DataClaims(client, members);
+        this.volumes = new VolumeCopies(client);
+    }
+
+    /** @param make whether the copies are to be made now */
+    public Inspection inspect(EstateRuntime estate, Discard discard, boolean make) {
+        LocalCity city = estate.local();
+        List<Pod> all = members.pods(city).orElse(List.of());
+        List<Pod> named = all.stream()
+                .filter(pod -> discard.members().contains(name(pod)))
+                .toList();
+        return switch (discard.kind()) {
+            case REWIND, REWIND_WITHOUT_COPY -> Inspection.of(guarded(city, named));
+            case DELETE_CLAIMS -> {
+                DataClaims.Found found = claims.of(city, all, discard.olderThan());
+                yield new Inspection(
+                        names(found),
+                        spared(
+                                city,
+                                found.members().stream()
+                                        .map(DataClaims.OfMember::pod)
+                                        .toList()),
+                        found.refusal(),
+                        copy(estate, found, make));
+            }
+            case REINITIALIZE -> {
+                // Patroni can empty a replica where Siaga can't delete its claims.
+                DataClaims.Found found = claims.of(city, named, discard.olderThan());
+                yield new Inspection(
+                        names(found),
+                        spared(city, named),
+                        Optional.empty(),
+                        found.refusal()
+                                .<Copy>map(Copy.Impossible::new)
+                                .orElseGet(() -> copy(estate, found, make && discard.needsCopy())));
+            }
+        };
+    }
+
+    /** A Pod has the annotation only after the guards have really run in it. */
+    private Copy guarded(LocalCity city, List<Pod> pods) {
+        boolean configured =
+                notes.configuration(city).filter(GuardReport::configured).isPresent();
+        List<String> unguarded = pods.stream()
+                .filter(pod -> !GuardReport.keepsWal(pod.getMetadata().getAnnotations()))
+                .map(StorageInspector::name)
+                .toList();
+        if (!configured) {
+            return new Copy.Impossible(
+                    "postgresql.bin_name.pg_rewind in Patroni's dynamic configuration isn't guard-rewind.sh. kubectl siaga doctor says how to install the guards");
+        }
+        return unguarded.isEmpty()
+                ? Copy.ASSURED
+                : new Copy.Impossible(
+                        "no guards that keep WAL have run in %s. kubectl siaga doctor says how to install them"
+                                .formatted(String.join(", ", unguarded)));
+    }
+
+    private List<String> spared(LocalCity city, List<Pod> pods) {
+        boolean delayed = notes.configuration(city)
+                .flatMap(config -> Retention.of(config, Optional.empty(), ""))
+                .filter(Retention::delayed)
+                .isPresent();
+        return pods.stream()
+                .filter(pod ->
+                        delayed || !MemberRecord.promotable(pod.getMetadata().getAnnotations()))
+                .map(StorageInspector::name)
+                .toList();
+    }
+
+    /** The worst of all claims. */
+    private Copy copy(EstateRuntime estate, DataClaims.Found found, boolean make) {
+        List<Copy> all = found.members().stream()
+                .flatMap(member -> member.claims().isEmpty()
+                        ? Stream.<Copy>of(
+                                new Copy.Impossible(member.name() + " has its data on no PersistentVolumeClaim"))
+                        : member.claims().stream().map(claim -> volumes.of(estate, member.name(), claim, make)))
+                .toList();
+        return all.stream()
+                .filter(Copy.Impossible.class::isInstance)
+                .findFirst()
+                .or(() -> all.stream().filter(Copy.Pending.class::isInstance).findFirst())
+                .orElse(Copy.ASSURED);
+    }
+
+    /** Deletes the snapshots that have expired, and forgets each copy that is gone. The guards remove their WAL themselves. */
+    public void expire(EstateRuntime estate) {
+        for (KeptCopy copy : estate.affairs().storage().copies()) {
+            boolean expired = copy.expiresAt() != null
+                    && Instant.parse(copy.expiresAt()).isBefore(estate.clock().now());
+            if (expired && copy.kind().equals(KeptCopy.SNAPSHOT)) {
+                volumes.deleteSnapshot(estate, copy.name());
+            }
+            if (expired || !copy.kind().equals(KeptCopy.WAL) && !volumes.exists(estate, copy)) {
+                estate.affairs().storage().removed(copy);
+            }
+        }
+    }
+
+    private static List<String> names(DataClaims.Found found) {
+        return found.members().stream()
+                .flatMap(member -> member.claims().stream())
+                .map(claim -> claim.getMetadata().getName())
+                .toList();
+    }
+
+    private static String name(Pod pod) {
+        return pod.getMetadata().getName();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.siaga.patroni;
+
+import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.operator.Refusal;
+import dev.siaga.operator.SameObject;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Storage.Copy;
+import dev.siaga.rules.words.Shortened;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+
+/** Keeps the data of a claim that is to be deleted: in its volume if that is retained, and else in a VolumeSnapshot. */
+final class VolumeCopies {
+    private static final Duration KEPT = Duration.ofDays(7);
+
+    /** A snapshot controller reports on a new VolumeSnapshot long before this. */
+    private static final Duration UNANSWERED = Duration.ofMinutes(2);
+
+    private static final String GROUP = "snapshot.storage.k8s.io";
+    private static final String PLURAL = "volumesnapshots";
+    private static final String LABEL = "siaga.dev/copy-of";
+
+    private final KubernetesClient client;
+
+    VolumeCopies(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** @param make whether a VolumeSnapshot may be created, and the copy be put into the status */
+    Copy of(EstateRuntime estate, String member, PersistentVolumeClaim claim, boolean make) {
+        String name = claim.getMetadata().getName();
+        if (claim.getSpec().getVolumeName() == null || DataClaims.going(claim)) {
+            return Copy.ASSURED; // it has never had data, or its deletion can't be taken back
+        }
+        if (retained(claim)) {
+            String volume = claim.getSpec().getVolumeName();
+            if (make
+                    && estate.affairs().storage().copies().stream()
+                            .noneMatch(copy -> copy.name().equals(volume))) {
+                note(estate, KeptCopy.VOLUME, volume, member, estate.clock().now(), Optional.empty());
+            }
+            return Copy.ASSURED;
+        }
+        try {
+            return snapshot(estate, member, claim, make);
+        } catch (KubernetesClientException e) {
+            String why = e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                    ? "this cluster has no VolumeSnapshots"
+                    : "its VolumeSnapshot is refused (%s)".formatted(Refusal.words(e));
+            return impossible(name, why);
+        }
+    }
+
+    private boolean retained(PersistentVolumeClaim claim) {
+        return Optional.ofNullable(client.persistentVolumes()
+                        .withName(claim.getSpec().getVolumeName())
+                        .get())
+                .map(PersistentVolume::getSpec)
+                .filter(spec -> "Retain".equals(spec.getPersistentVolumeReclaimPolicy()))
+                .isPresent();
+    }
+
+    private Copy snapshot(EstateRuntime estate, String member, PersistentVolumeClaim claim, boolean make) {
+        String claimName = claim.getMetadata().getName();
+        String name = "siaga-%d-%s".formatted(epoch(estate), claim.getMetadata().getUid());
+        Copy pending = new Copy.Pending("a VolumeSnapshot of " + claimName);
+        GenericKubernetesResource snapshot = snapshots(estate).withName(name).get();
+        if (snapshot == null && !make) {
+            return pending;
+        }
+        if (snapshot == null) {
+            snapshot =
+                    snapshots(estate).resource(wanted(estate, name, claimName)).create();
+        }
+        Instant created = Instant.parse(snapshot.getMetadata().getCreationTimestamp());
+        note(estate, KeptCopy.SNAPSHOT, name, member, created, Optional.of(created.plus(KEPT)));
+        if (DataClaims.going(snapshot)
+                || !claimName.equals(snapshot.get("spec", "source", "persistentVolumeClaimName"))) {
+            return impossible(
+                    claimName, "the VolumeSnapshot %s is being deleted, or is of another claim".formatted(name));
+        }
+        if (Boolean.TRUE.equals(snapshot.get("status", "readyToUse"))) {
+            return Copy.ASSURED;
+        }
+        Object error = snapshot.get("status", "error", "message");
+        if (error != null) {
+            return impossible(
+                    claimName, "its VolumeSnapshot has failed (%s)".formatted(Shortened.to(300, error.toString())));
+        }
+        return snapshot.get("status") == null
+                        && created.plus(UNANSWERED).isBefore(estate.clock().now())
+                ? impossible(claimName, "no controller makes its VolumeSnapshot")
+                : pending;
+    }
+
+    private static Copy impossible(String claim, String why) {
+        return new Copy.Impossible(
+                "the volume of %s isn't retained, and %s. To keep it, set its persistentVolumeReclaimPolicy to Retain"
+                        .formatted(claim, why));
+    }
+
+    private static GenericKubernetesResource wanted(EstateRuntime estate, String name, String claim) {
+        return new GenericKubernetesResourceBuilder()
+                .withApiVersion(GROUP + "/v1")
+                .withKind(KeptCopy.SNAPSHOT)
+                .withNewMetadata()
+                .withName(name)
+                .addToLabels(LABEL, estate.key().policy())
+                .endMetadata()
+                .addToAdditionalProperties("spec", Map.of("source", Map.of("persistentVolumeClaimName", claim)))
+                .build();
+    }
+
+    private static void note(
+            EstateRuntime estate, String kind, String name, String member, Instant created, Optional<Instant> expires) {
+        estate.affairs()
+                .storage()
+                .kept(new KeptCopy(
+                        kind,
+                        name,
+                        member,
+                        created.truncatedTo(ChronoUnit.SECONDS).toString(),
+                        expires.map(Instant::toString).orElse(null),
+                        epoch(estate),
+                        null,
+                        null,
+                        null));
+    }
+
+    private static long epoch(EstateRuntime estate) {
+        return estate.permit() instanceof Permit.Recloning begun ? begun.epoch() : estate.highestEpoch();
+    }
+
+    /** Deletes a VolumeSnapshot that has expired. One whose label somebody has taken off stays. */
+    void deleteSnapshot(EstateRuntime estate, String name) {
+        Optional.ofNullable(snapshots(estate).withName(name).get())
+                .filter(snapshot -> estate.key()
+                        .policy()
+                        .equals(snapshot.getMetadata().getLabels().get(LABEL)))
+                .ifPresent(snapshot -> new SameObject<>(client, snapshot, PLURAL).delete());
+    }
+
+    boolean exists(EstateRuntime estate, KeptCopy copy) {
+        return (copy.kind().equals(KeptCopy.SNAPSHOT)
+                        ? snapshots(estate).withName(copy.name()).get()
+                        : client.persistentVolumes().withName(copy.name()).get())
+                != null;
+    }
+
+    private NonNamespaceOperation<
+                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+            snapshots(EstateRuntime estate) {
+        return client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
+                        .withGroup(GROUP)
+                        .withVersion("v1")
+                        .withPlural(PLURAL)
+                        .withNamespaced(true)
+                        .build())
+                .inNamespace(estate.key().namespace());
+    }
+}

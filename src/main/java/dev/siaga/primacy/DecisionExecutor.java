@@ -1,0 +1,276 @@
+package dev.siaga.primacy;
+
+import dev.siaga.engine.Engine;
+import dev.siaga.engine.Order;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.QuorumReading;
+import dev.siaga.quorum.Moves;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision.AbortSwitchover;
+import dev.siaga.rules.failover.model.FailoverDecision.AcquireEpoch;
+import dev.siaga.rules.failover.model.FailoverDecision.Demote;
+import dev.siaga.rules.failover.model.FailoverDecision.Follow;
+import dev.siaga.rules.failover.model.FailoverDecision.MarkStandby;
+import dev.siaga.rules.failover.model.FailoverDecision.Promote;
+import dev.siaga.rules.failover.model.FailoverDecision.RecordSwitchoverId;
+import dev.siaga.rules.failover.model.FailoverDecision.Release;
+import dev.siaga.rules.failover.model.FailoverDecision.Serve;
+import dev.siaga.rules.failover.model.FailoverDecision.StepDown;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.standby.DiscardGate;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Carries a decision out, in the order that keeps one writer: the epoch, then the permit, then the engine; and the other way round on the way
+ * down. Answers what stood in the way; every act is tried again by the next decision.
+ */
+@Singleton
+class DecisionExecutor {
+    private static final String ANOTHER_WROTE = "the permit was written by another replica at the same time";
+
+    /** An engine may try for seconds to reach a dead primary, and a promotion would wait for that. */
+    private static final Duration DISCONNECT_BEFORE_FENCE = Duration.ofSeconds(6);
+
+    private final Primacy primacy;
+    private final StandingBy standingBy;
+    private final Engine engine;
+    private final Moves moves;
+    private final LossReport loss;
+
+    DecisionExecutor(Primacy primacy, StandingBy standingBy, Engine engine, Moves moves) {
+        this.primacy = primacy;
+        this.standingBy = standingBy;
+        this.engine = engine;
+        this.moves = moves;
+        this.loss = new LossReport(engine, moves);
+    }
+
+    /** @param basis what the quorum had said before the decision was made: another thread may have read on since */
+    Optional<String> perform(EstateRuntime estate, QuorumReading basis, FailoverDecision decision) {
+        return switch (decision) {
+            case FailoverDecision.Hold h -> whileWaiting(estate, h.reason());
+            case FailoverDecision.AwaitFence a -> disconnectBeforeFence(estate, a.remaining());
+            case AcquireEpoch c ->
+                unless(
+                        primacy.contend(estate, basis, c.epoch(), c.reason().word()),
+                        "the epoch could not be won: another city may have it");
+            case Promote p -> promote(estate, p);
+            case Serve s -> {
+                serving(estate, s.epoch());
+                yield Optional.empty();
+            }
+            case FailoverDecision.CloseWrites c -> {
+                serving(estate, c.epoch());
+                yield engine.execute(estate, new Order.CloseWrites(c.epoch()));
+            }
+            case FailoverDecision.OpenWrites _ -> engine.execute(estate, new Order.OpenWrites());
+            case Demote d -> demote(estate, d);
+            case RecordSwitchoverId n ->
+                unless(
+                        primacy.hand(
+                                estate,
+                                n.epoch(),
+                                Optional.of(new EpochRecord.Handover(
+                                        n.to(), n.id(), estate.clock().now(), false))),
+                        "the quorum did not take the note");
+            case AbortSwitchover c -> callOff(estate, c.epoch());
+            case StepDown s -> unless(standingBy.stepDown(estate, s.epoch(), s.reason()), ANOTHER_WROTE);
+            case FailoverDecision.DeleteUnfencedPods e ->
+                engine.execute(estate, new Order.DeletePods(e.members(), e.startedBefore()));
+            case Release r ->
+                unless(primacy.release(estate, r.epoch(), r.fenced()), "the quorum did not take the key back");
+            case Follow f -> follow(estate, basis, f);
+            case FailoverDecision.Reclone r -> reclone(estate, r);
+            case FailoverDecision.BootstrapStandby _ -> engine.execute(estate, new Order.Bootstrap());
+            case FailoverDecision.SetSyncStandbyNames a -> {
+                serving(estate, estate.permit().epoch());
+                yield engine.execute(estate, new Order.SetSyncStandbyNames(a.names()));
+            }
+            case FailoverDecision.RecordSyncStandbys w -> {
+                serving(estate, w.epoch());
+                yield unless(
+                        primacy.receipts(estate, basis, w.epoch(), w.syncStandbys()),
+                        "the quorum did not take it: the epoch's record has changed meanwhile");
+            }
+            case FailoverDecision.StopReceiving r
+            when r.reason() == Reason.UPSTREAM_DOWN -> engine.execute(estate, new Order.Disconnect());
+            case FailoverDecision.StopReceiving _ ->
+                engine.execute(estate, new Order.StopWalReceiver())
+                        .or(() -> unless(shown(estate), "no look has shown yet that it receives nothing"));
+            case FailoverDecision.ReportFinalLsn _ ->
+                unless(primacy.tell(estate), "the quorum did not take what this city says");
+            case FailoverDecision.ChooseStandbyLeader n ->
+                engine.execute(estate, new Order.ChooseStandbyLeader(n.member()));
+            case FailoverDecision.Reinitialize r ->
+                engine.execute(
+                        estate,
+                        new Order.CloneReplica(
+                                r.member(),
+                                DiscardGate.keepsVolume(
+                                        estate.snapshot(estate.clock().now()), r)));
+            case FailoverDecision.AwaitDiscard a -> whileHeld(estate, a.held());
+            case FailoverDecision.AllowRewind a -> engine.execute(estate, new Order.AllowRewind(a.id()));
+            case FailoverDecision.Restart r -> engine.execute(estate, new Order.RestartReplica(r.member()));
+            case MarkStandby m ->
+                unless(
+                        standingBy.markStandby(estate, m.epoch()),
+                        "that waits until no member can be promoted any more, unless " + ANOTHER_WROTE);
+        };
+    }
+
+    private Optional<String> whileWaiting(EstateRuntime estate, Reason reason) {
+        return switch (reason) {
+            case AWAITING_LOCAL_PRIMARY ->
+                engine.execute(estate, new Order.PublishPrimary())
+                        .or(() -> engine.execute(estate, new Order.ReleaseLeaderLock()));
+            case SWITCHING -> engine.execute(estate, new Order.ConfirmSyncStandbyNames());
+            case FOLLOWING -> {
+                loss.afterwards(estate);
+                yield Optional.empty();
+            }
+            default -> Optional.empty();
+        };
+    }
+
+    /** What this city has counts as it is seen once nothing more comes. Writes wait for that: so nobody waits for the next look. */
+    private boolean shown(EstateRuntime estate) {
+        engine.poll(estate);
+        return estate.snapshot(estate.clock().now()).streams().stoppedReceiver().isPresent();
+    }
+
+    private void serving(EstateRuntime estate, long epoch) {
+        moves.complete(estate, epoch);
+        engine.execute(estate, new Order.PublishPrimary());
+    }
+
+    private Optional<String> follow(EstateRuntime estate, QuorumReading basis, Follow f) {
+        f.divergence().ifPresent(estate.streams().stalls()::turns);
+        return loss.beforeRewind(estate, f.epoch(), f.divergence())
+                .or(() -> unless(standingBy.mayTurn(estate), ANOTHER_WROTE))
+                .or(() -> estate.permit() instanceof Permit.Recloning begun
+                        ? deleteBeforeFollowing(estate, begun)
+                        : Optional.empty())
+                .or(() -> takeBack(estate, basis))
+                .or(() -> standBehind(estate, f.upstream(), f.slot()));
+    }
+
+    /** A member that followed the new primary would overwrite the WAL on a volume that is to be retained. */
+    private Optional<String> deleteBeforeFollowing(EstateRuntime estate, Permit.Recloning begun) {
+        return estate.evidence().receivesNothing()
+                ? engine.execute(estate, new Order.DeleteData(begun.until()))
+                : engine.execute(estate, new Order.Disconnect())
+                        .or(() -> Optional.of("its members stop receiving before they are deleted"));
+    }
+
+    /** Whoever is asked to approve wants to know how much would be lost. */
+    private Optional<String> whileHeld(EstateRuntime estate, FailoverDecision held) {
+        if (estate.reading().heldBy(estate.self()).isPresent()) {
+            serving(estate, estate.permit().epoch());
+        }
+        return switch (held) {
+            case Follow f -> loss.beforeRewind(estate, f.epoch(), f.divergence());
+            case FailoverDecision.Reclone r -> loss.beforeRewind(estate, r.epoch(), r.divergence());
+            default -> Optional.empty();
+        };
+    }
+
+    /** First nobody may hold the lock. The next decisions delete the data, and have the city follow the new primary. */
+    private Optional<String> reclone(EstateRuntime estate, FailoverDecision.Reclone r) {
+        boolean begun = estate.permit() instanceof Permit.Recloning;
+        Optional<String> obstacle = loss.beforeRewind(estate, r.epoch(), r.divergence())
+                .or(() -> unless(standingBy.reclone(estate, r), ANOTHER_WROTE));
+        if (obstacle.isPresent() || !begun) {
+            return obstacle;
+        }
+        return engine.execute(estate, new Order.DeleteData(r.olderThan()))
+                .or(() -> engine.execute(estate, new Order.ResetCluster()))
+                .or(() -> unless(standingBy.recloned(estate, r.epoch()), ANOTHER_WROTE));
+    }
+
+    /** First the quorum knows of the move, then the API server, and only then the database stops: so nobody has to wait for either while no city writes. */
+    private Optional<String> demote(EstateRuntime estate, Demote d) {
+        Optional<EpochRecord.Handover> known =
+                estate.reading().epoch().flatMap(EpochRecord::handover).filter(EpochRecord.Handover::open);
+        if (known.isEmpty()) {
+            EpochRecord.Handover move =
+                    new EpochRecord.Handover(d.to(), d.id(), estate.clock().now(), true);
+            return unless(
+                    primacy.hand(estate, d.epoch(), Optional.of(move)), "the quorum did not take the planned move");
+        }
+        // An admission policy that this operator may not put right doesn't know of that: the permit ends first, then.
+        boolean stays = standingBy.willStay(estate, d.epoch(), known.get().at());
+        if (!stays && estate.guard().fault().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> obstacle =
+                standBehind(estate, d.upstream(), estate.local().slot());
+        engine.poll(estate); // while the primary still runs, so that it is known why it stops
+        return obstacle;
+    }
+
+    private Optional<String> callOff(EstateRuntime estate, long epoch) {
+        if (!primacy.hand(estate, epoch, Optional.empty())) {
+            return Optional.of("the quorum did not take the end of the planned move");
+        }
+        standingBy.mayLeave(estate, epoch);
+        estate.looks().primaryMissing(true); // a database that took long to stop has its time to start again
+        return engine.execute(estate, new Order.Promote());
+    }
+
+    private Optional<String> standBehind(EstateRuntime estate, Estate.Upstream upstream, Optional<String> slot) {
+        estate.streams().listens();
+        Optional<String> obstacle = engine.execute(estate, new Order.Follow(upstream, slot));
+        estate.streams().listens(); // a look in between may have shown the configuration as it was before
+        return obstacle;
+    }
+
+    private Optional<String> promote(EstateRuntime estate, Promote decision) {
+        if (!primacy.permit(estate, decision.epoch())) {
+            return Optional.of("the permit could not be written under epoch " + decision.epoch());
+        }
+        if (estate.evidence().standsBy()) {
+            return engine.execute(estate, new Order.Promote());
+        }
+        return engine.execute(estate, new Order.PublishPrimary());
+    }
+
+    private static Optional<String> unless(boolean done, String otherwise) {
+        return done ? Optional.empty() : Optional.of(otherwise);
+    }
+
+    private Optional<String> disconnectBeforeFence(EstateRuntime estate, Duration remaining) {
+        Observation seen = estate.evidence();
+        boolean due = remaining.compareTo(DISCONNECT_BEFORE_FENCE) < 0
+                && !estate.estate().paused()
+                && !estate.estate().dryRun()
+                && seen.standsBy()
+                && !seen.receivesNothing()
+                && seen.streaming().filter(streams -> !streams).isPresent();
+        return due ? engine.execute(estate, new Order.Disconnect()) : Optional.empty();
+    }
+
+    /**
+     * Comes before a city follows another one again. If a suspicion has come since that was decided, a beacon may have
+     * answered it already, and another city may win by that answer. Then this one must go on receiving nothing.
+     */
+    private static Optional<String> takeBack(EstateRuntime estate, QuorumReading basis) {
+        estate.streams().listens(); // first, so that no beacon answers a suspicion that comes later
+        return suspicion(estate.reading())
+                .filter(now -> !suspicion(basis).equals(Optional.of(now)))
+                .map(_ -> "the holder has been suspected meanwhile");
+    }
+
+    private record Suspicion(long epoch, int number) {}
+
+    private static Optional<Suspicion> suspicion(QuorumReading reading) {
+        return reading.epoch()
+                .filter(last -> last.syncStandbys().suspected())
+                .map(last -> new Suspicion(last.epoch(), last.syncStandbys().suspicions()));
+    }
+}

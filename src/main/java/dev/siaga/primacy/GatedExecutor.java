@@ -1,0 +1,87 @@
+package dev.siaga.primacy;
+
+import dev.siaga.engine.Engine;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.QuorumReading;
+import dev.siaga.estate.Remembered;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.DiscardPolicy;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.FailoverDecision.AwaitDiscard;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.standby.DiscardGate;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Gives the {@link DiscardGate} its facts, and has it judge again by fresh ones just before data is destroyed. */
+@Singleton
+class GatedExecutor {
+    private static final Duration INSPECT_EVERY = Duration.ofSeconds(2);
+    private static final Duration EXPIRE_EVERY = Duration.ofMinutes(5);
+
+    /** When each was last done. Only one reconciliation of an estate runs at a time. */
+    private static final class Times {
+        private volatile OptionalLong inspected = OptionalLong.empty();
+        private volatile OptionalLong expired = OptionalLong.empty();
+    }
+
+    private final DecisionExecutor acts;
+    private final Engine engine;
+    private final Remembered<Times> times = new Remembered<>(_ -> new Times());
+
+    GatedExecutor(DecisionExecutor acts, Engine engine) {
+        this.acts = acts;
+        this.engine = engine;
+    }
+
+    /** Answers what stood in the way. */
+    Optional<String> perform(EstateRuntime estate, QuorumReading basis, FailoverDecision decision) {
+        Optional<String> obstacle = judgeAgain(estate, decision).or(() -> acts.perform(estate, basis, decision));
+        Times last = times.of(estate);
+        if (decision instanceof AwaitDiscard waiting && due(estate, last.inspected, INSPECT_EVERY)) {
+            inspect(estate, waiting.discard(), waiting.copies());
+            last.inspected = OptionalLong.of(estate.clock().nanoTime());
+        }
+        if (decision.settled()
+                || decision instanceof AwaitDiscard
+                || decision instanceof FailoverDecision.AllowRewind) {
+            engine.readCopies(estate);
+        }
+        if (decision.settled()) {
+            estate.affairs().storage().forgetInspection();
+            if (!estate.estate().paused() && due(estate, last.expired, EXPIRE_EVERY)) {
+                last.expired = OptionalLong.of(estate.clock().nanoTime());
+                engine.expireCopies(estate);
+            }
+        }
+        return obstacle;
+    }
+
+    /** A claim or a Pod may have changed since the inspection, and this replica may have stalled since its decision. */
+    private Optional<String> judgeAgain(EstateRuntime estate, FailoverDecision decision) {
+        if (!Discard.possibleBy(decision)) {
+            return Optional.empty();
+        }
+        Optional<Discard> discard = Discard.of(estate.snapshot(estate.clock().now()), decision);
+        discard.ifPresent(
+                found -> inspect(estate, found, estate.estate().discard().mode() == DiscardPolicy.Mode.KEEP));
+        Snapshot now = estate.snapshot(estate.clock().now());
+        if (!(now.quorum() instanceof Quorum.Reachable q) || q.epoch().isEmpty()) {
+            return Optional.of("the quorum doesn't answer any more");
+        }
+        return DiscardGate.apply(now, decision) instanceof AwaitDiscard waiting
+                ? Optional.of(waiting.message())
+                : Optional.empty();
+    }
+
+    private void inspect(EstateRuntime estate, Discard discard, boolean copies) {
+        estate.affairs().storage().inspected(discard.kind(), engine.inspect(estate, discard, copies));
+    }
+
+    private static boolean due(EstateRuntime estate, OptionalLong last, Duration every) {
+        return last.isEmpty() || estate.clock().nanoTime() - last.getAsLong() >= every.toNanos();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.siaga.rules.failover.eligibility;
+
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Quorum.Reachable;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The primary's city has less WAL than it had, for example on a volume that was restored from a snapshot. Its member
+ * has the right name and the right system identifier, but lacks writes that were acknowledged.
+ */
+public final class OlderData {
+    private OlderData() {}
+
+    /** Whether the one member that may be primary shows less than it had reported.
+     *
+     * @param before the epoch's record as it was known before the member was polled
+     */
+    public static boolean shownBy(Member.Running member, EpochRecord before) {
+        return before.syncStandbys().waits()
+                && before.syncStandbys()
+                        .leader(before.city())
+                        .filter(member.name()::equals)
+                        .isPresent()
+                && before.isOf(member.systemIdentifier())
+                && reportedAsPrimary(before)
+                && member.position().compareTo(before.position()) < 0;
+    }
+
+    /** What a city received before it won doesn't count: that may end in half a record, which a promotion drops. */
+    private static boolean reportedAsPrimary(EpochRecord record) {
+        return record.timelines().wins().stream()
+                .noneMatch(win -> win.epoch() == record.epoch() && win.at().equals(record.position()));
+    }
+
+    /** Standbys must not be rewound to it, so the city doesn't wait for a successor. */
+    public static Optional<FailoverDecision> toStepDown(Snapshot s, EpochRecord last) {
+        return s.starts()
+                .olderData()
+                .map(member -> new FailoverDecision.StepDown(
+                        last.epoch(),
+                        Reason.OLDER_DATA,
+                        member + " has less WAL than it had reported, as on a restored volume: giving up primacy"));
+    }
+
+    /** Whether the last holder's city, which has stopped, has less than it reported or than another city received. */
+    public static boolean here(Snapshot s, Reachable q, EpochRecord last) {
+        return s.starts().olderData().isPresent()
+                || last.syncStandbys().waits()
+                        && reportedAsPrimary(last)
+                        && s.observation()
+                                .designated()
+                                .filter(own -> behind(own, q, last))
+                                .isPresent();
+    }
+
+    /**
+     * Why the last holder of a synchronous estate may not go on after the quorum has lost its record. Without that record
+     * no other city may take over either, so a human must decide. A running primary is ahead of all reports of its standbys.
+     */
+    static Optional<String> afterWipe(Snapshot s, Reachable q, long epoch) {
+        return s.observation()
+                .designated()
+                .filter(own -> s.estate().commits().synchronous() && !own.running(Member.Role.PRIMARY))
+                .flatMap(own -> s.estate().cities().stream()
+                        .filter(city -> !city.equals(s.self()))
+                        .map(q.heartbeats()::get)
+                        .filter(other ->
+                                other.showsLog() && other.permitEpoch() >= epoch && other.timeline() == own.timeline())
+                        .filter(other -> other.position().compareTo(own.position()) > 0)
+                        .max(Comparator.comparing(Heartbeat::position)))
+                .map(other ->
+                        "%s has more WAL than this city, which was primary: start the member that has it, or promote %1$s by hand"
+                                .formatted(other.city()));
+    }
+
+    /** Only what came from this holder counts. An earlier primary may have more that nobody acknowledged. */
+    private static boolean behind(Member.Running own, Reachable q, EpochRecord last) {
+        return own.position().compareTo(last.position()) < 0
+                || q.heartbeats().values().stream()
+                        .filter(other -> !other.city().equals(last.city()) && other.showsLog())
+                        .filter(other -> other.permitEpoch() >= last.epoch() && other.timeline() == last.timeline())
+                        .filter(other -> CandidateRanking.stranger(last, other).isEmpty())
+                        .anyMatch(other -> other.position().compareTo(own.position()) > 0);
+    }
+}

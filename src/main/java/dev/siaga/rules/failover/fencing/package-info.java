@@ -1,0 +1,2 @@
+/** When a city certainly accepts no writes. */
+package dev.siaga.rules.failover.fencing;

@@ -1,0 +1,57 @@
+package dev.siaga.rules.failover.switchover;
+
+import dev.siaga.rules.failover.eligibility.CandidateRanking;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.words.City;
+import java.util.Optional;
+
+/** Why a planned move can't begin to hand primacy to a city now. */
+final class SwitchoverPreconditions {
+    private SwitchoverPreconditions() {}
+
+    static Optional<String> of(Snapshot s, Quorum.Reachable q, EpochRecord record, City to) {
+        Heartbeat target = q.heartbeats().get(to);
+        Optional<Member> silent = s.observation().members().stream()
+                .filter(m -> m instanceof Member.Silent)
+                .findFirst();
+        if (silent.isPresent()) {
+            return Optional.of(silent.get().name() + " of this city doesn't answer, so nobody could see it stop");
+        }
+        // Without it a move would skip its lead-in, and stop writes for much longer.
+        if (s.observation().settings().isEmpty()) {
+            return Optional.of("no %s member of this city tells its configuration".formatted(s.engineName()));
+        }
+        if (target == null || target.role() != Heartbeat.Role.STANDBY) {
+            return Optional.of(to + " is not a living standby");
+        }
+        if (CandidateRanking.rank(s.estate(), record, q.heartbeats().values()).stream()
+                .noneMatch(target::equals)) {
+            return Optional.of(to + " may not be promoted: "
+                    + target.ineligibleReason().orElse("its database, timeline or members don't qualify"));
+        }
+        // Were the successor to fall out, somebody could win from the timeline before and give its own the same number.
+        if (target.timeline() != record.timeline()) {
+            return Optional.of("%s is on timeline %d, not on timeline %d of the primary"
+                    .formatted(to, target.timeline(), record.timeline()));
+        }
+        if (s.observation()
+                .running(Member.Role.PRIMARY)
+                .filter(m -> m.timeline() > record.timeline())
+                .isPresent()) {
+            return Optional.of("the quorum hasn't been told of this city's new timeline yet");
+        }
+        if (target.standing().crowded().isPresent()) {
+            return Optional.of("one Node's failure would end all of %s's database: %s"
+                    .formatted(to, target.standing().crowded().get()));
+        }
+        // Nobody can fetch the last of the log from a primary that has stopped.
+        if (target.standing().unsteady()) {
+            return Optional.of(to + " doesn't stream steadily from this city yet");
+        }
+        return CandidateRanking.beyondRecoveryPoint(s.estate(), record, target).map(behind -> to + " " + behind);
+    }
+}

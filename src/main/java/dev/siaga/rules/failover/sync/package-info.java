@@ -1,0 +1,2 @@
+/** Synchronous replication between cities, and the failover that relies on it. */
+package dev.siaga.rules.failover.sync;

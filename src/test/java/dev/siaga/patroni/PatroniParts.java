@@ -1,0 +1,43 @@
+package dev.siaga.patroni;
+
+import dev.siaga.adapter.patroni.PatroniClient;
+import dev.siaga.engine.Engine;
+import dev.siaga.quorum.Moves;
+
+/** Patroni as an engine, made of the parts that a test needs. Each part that it doesn't give is null. */
+public final class PatroniParts {
+    public PatroniClient client;
+    public PatroniMembers members;
+    public PatroniAnnotations notes;
+    public OperatorResource resources;
+    public PatroniPoller poller;
+    public Recloning recloning;
+    public StorageInspector inspector;
+    public Moves moves;
+
+    public static Engine with(PatroniMembers members) {
+        var parts = new PatroniParts();
+        parts.members = members;
+        return parts.engine();
+    }
+
+    public static Engine with(PatroniAnnotations notes) {
+        var parts = new PatroniParts();
+        parts.notes = notes;
+        return parts.engine();
+    }
+
+    public Engine engine() {
+        var orders = new PatroniOrders(client, members, notes, resources, recloning);
+        return new PatroniEngine(
+                client,
+                members,
+                notes,
+                poller,
+                inspector,
+                orders,
+                moves,
+                new WriteAccessCheck(null, null, members, resources),
+                new CommitSettingsPoll(null, members, null));
+    }
+}

@@ -1,0 +1,237 @@
+package dev.siaga.patroni;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.adapter.patroni.Maker;
+import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.GivenEstate;
+import dev.siaga.estate.LocalCity;
+import dev.siaga.lab.SingleCity;
+import dev.siaga.operator.TurnedClock;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Storage;
+import dev.siaga.rules.failover.model.Storage.Copy;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Claims, volumes and snapshots at a real API server. No storage driver runs here, so the test writes a snapshot's status. */
+class StorageInspectorIT {
+    private static final String NAMESPACE = "orders";
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static SingleCity city;
+    private static KubernetesClient client;
+
+    private final TurnedClock clock = new TurnedClock(Instant.now());
+    private final EstateRuntime estate = GivenEstate.at(clock);
+    private final List<Pod> pods = new ArrayList<>();
+    private Maker maker = Maker.NONE;
+    private final PatroniMembers members = new PatroniMembers(client, null) {
+        @Override
+        public Optional<List<Pod>> pods(LocalCity any) {
+            return Optional.of(pods);
+        }
+
+        @Override
+        public Optional<Maker> maker(LocalCity any) {
+            return Optional.of(maker);
+        }
+    };
+    private final StorageInspector inspector = new StorageInspector(client, members, new PatroniAnnotations(client));
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        city = SingleCity.start(folder);
+        client = city.client();
+        create("{apiVersion: v1, kind: Namespace, metadata: {name: orders}}");
+    }
+
+    @AfterAll
+    static void stop() {
+        city.close();
+    }
+
+    @Test
+    void a_retained_volume_is_the_copy_and_never_expires() {
+        member("retained", "Retain", "{}");
+
+        assertEquals(
+                new Storage.Inspection(List.of("data-retained"), List.of(), Optional.empty(), Copy.ASSURED),
+                inspect(true));
+        KeptCopy copy = estate.affairs().storage().copies().getFirst();
+        assertEquals("PersistentVolume volume-retained null", copy.kind() + " " + copy.name() + " " + copy.expiresAt());
+    }
+
+    @Test
+    void any_other_volume_needs_a_snapshot_that_is_ready_and_that_is_deleted_after_seven_days() {
+        member("plain", "Delete", "{}");
+        assertTrue(assertInstanceOf(Copy.Impossible.class, inspect(true).copy())
+                .why()
+                .contains("this cluster has no VolumeSnapshots"));
+
+        create("""
+        apiVersion: apiextensions.k8s.io/v1
+        kind: CustomResourceDefinition
+        metadata:
+          name: volumesnapshots.snapshot.storage.k8s.io
+          annotations: {api-approved.kubernetes.io: "unapproved, a test's"}
+        spec:
+          group: snapshot.storage.k8s.io
+          names: {kind: VolumeSnapshot, plural: volumesnapshots}
+          scope: Namespaced
+          versions:
+            - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+        """);
+        await().atMost(Duration.ofSeconds(60)).until(() -> inspect(true).copy() instanceof Copy.Pending);
+        var snapshot = client.genericKubernetesResources("snapshot.storage.k8s.io/v1", "VolumeSnapshot")
+                .inNamespace(NAMESPACE)
+                .withName(estate.affairs().storage().copies().getFirst().name());
+        clock.passes(Duration.ofMinutes(10));
+        assertTrue(assertInstanceOf(Copy.Impossible.class, inspect(true).copy())
+                .why()
+                .contains("no controller"));
+        snapshot.patch(MERGE, "{\"status\": {\"error\": {\"message\": \"no default class\"}}}");
+        assertTrue(assertInstanceOf(Copy.Impossible.class, inspect(true).copy())
+                .why()
+                .contains("no default class"));
+        snapshot.patch(MERGE, "{\"status\": {\"readyToUse\": true, \"error\": null}}");
+        assertEquals(Copy.ASSURED, inspect(true).copy());
+
+        clock.passes(Duration.ofDays(6));
+        inspector.expire(estate);
+        assertNotNull(snapshot.get());
+        clock.passes(Duration.ofDays(1));
+        inspector.expire(estate);
+        assertNull(snapshot.get());
+        assertEquals(List.of(), estate.affairs().storage().copies());
+    }
+
+    @Test
+    void a_member_that_is_never_promoted_is_named() {
+        member("reporting", "Retain", "{\"nofailover\": true}");
+
+        assertEquals(List.of("reporting"), inspect(false).spared());
+    }
+
+    @Test
+    void a_claim_whose_name_only_fits_is_not_deleted() {
+        member("db-0", "Retain", "{}");
+        mount(pods.getFirst(), "archive", "db-archive-pgwal", "Retain");
+        mount(pods.getFirst(), "shared", "pgdata-db-0", "Retain");
+
+        new Recloning(client, members, null).deleteOld(estate, Instant.MAX);
+
+        assertEquals(
+                List.of(true, false, false),
+                Stream.of("data-db-0", "db-archive-pgwal", "pgdata-db-0")
+                        .map(StorageInspectorIT::deleted)
+                        .toList());
+    }
+
+    @Test
+    void nothing_is_deleted_if_a_later_member_is_refused() {
+        member("first", "Retain", "{}");
+        member("second", "Retain", "{}");
+        pods.getLast().getSpec().getVolumes().getFirst().setName("other");
+
+        assertTrue(new Recloning(client, members, null)
+                .deleteOld(estate, Instant.MAX)
+                .orElseThrow()
+                .contains("dataClaims"));
+        assertFalse(deleted("data-first"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PERCONA", "CRUNCHY"})
+    void nothing_is_deleted_where_the_maker_would_not_clone_it_again(Maker owner) {
+        maker = owner;
+        String name = owner.word().toLowerCase(Locale.ROOT);
+        member(name, "Retain", "{}");
+
+        assertTrue(inspect(true).refusal().isPresent());
+        assertTrue(new Recloning(client, members, null)
+                .deleteOld(estate, Instant.MAX)
+                .isPresent());
+        assertFalse(deleted("data-" + name));
+    }
+
+    private Storage.Inspection inspect(boolean make) {
+        return inspector.inspect(
+                estate,
+                new Discard(Discard.Kind.DELETE_CLAIMS, "2-claims", List.of(), Instant.MAX, Reason.FORKED),
+                make);
+    }
+
+    private void member(String name, String reclaim, String tags) {
+        pods.add(new PodBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(NAMESPACE)
+                .withUid(name)
+                .withCreationTimestamp(clock.now().toString())
+                .addToAnnotations(
+                        "status",
+                        "{\"conn_url\": \"postgres://10.0.0.1\", \"state\": \"start failed\", \"role\": \"replica\", \"tags\": %s}"
+                                .formatted(tags))
+                .endMetadata()
+                .withNewSpec()
+                .endSpec()
+                .build());
+        mount(pods.getLast(), "data", "data-" + name, reclaim);
+    }
+
+    private static void mount(Pod pod, String volume, String claim, String reclaim) {
+        String name = claim.replaceFirst("^data-", "volume-");
+        create(
+                "{apiVersion: v1, kind: PersistentVolume, metadata: {name: %s}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: %s, hostPath: {path: /none}}}"
+                        .formatted(name, reclaim));
+        create(
+                "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s, namespace: orders}, spec: {volumeName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
+                        .formatted(claim, name));
+        pod.getSpec()
+                .getVolumes()
+                .add(new VolumeBuilder()
+                        .withName(volume)
+                        .withNewPersistentVolumeClaim(claim, false)
+                        .build());
+    }
+
+    private static boolean deleted(String claim) {
+        return Optional.ofNullable(client.persistentVolumeClaims()
+                        .inNamespace(NAMESPACE)
+                        .withName(claim)
+                        .get())
+                .map(DataClaims::going)
+                .orElse(true);
+    }
+
+    private static void create(String yaml) {
+        client.resource("---\n" + yaml).create();
+    }
+}
