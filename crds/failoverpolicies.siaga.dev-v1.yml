@@ -59,10 +59,10 @@ spec:
               \ what may be lost. Durations are text such as 8s or 1m30s."
             properties:
               cities:
-                description: "The cities of the estate: an odd number, at least three.\
-                  \ Each is the name of a CityCluster in the same namespace. The order\
-                  \ breaks ties when a new primary is chosen, and is all that may\
-                  \ change while the policy exists."
+                description: "The cities of the estate: an odd number from three on,\
+                  \ or an even number and a witness. Each is the name of a CityCluster\
+                  \ in the same namespace. The order breaks ties when a new primary\
+                  \ is chosen, and is all that may change while the policy exists."
                 items:
                   maxLength: 32
                   minLength: 1
@@ -382,9 +382,10 @@ spec:
                 default: "Asynchronous"
                 description: "What a commit waits for. Asynchronous: for nobody in\
                   \ other cities; a failover may lose the last writes. Synchronous:\
-                  \ until (cities - 1) / 2 other cities have it; no failover loses\
-                  \ an acknowledged write, another city writes again within seconds,\
-                  \ and each commit takes as long as the way to those cities and back."
+                  \ until half of all cities, rounded down, have received it from\
+                  \ the primary city; no failover loses an acknowledged write, another\
+                  \ city writes again within seconds, and each commit takes as long\
+                  \ as the way to those cities and back."
                 pattern: "^(Asynchronous|Synchronous)$"
                 type: "string"
               rpo:
@@ -449,17 +450,31 @@ spec:
                 - "id"
                 - "to"
                 type: "object"
+              witness:
+                description: "With two, four or six cities: the place that runs one\
+                  \ more member of the quorum, but no database and no operator. Its\
+                  \ etcd member has this name."
+                maxLength: 32
+                minLength: 1
+                pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
+                type: "string"
             required:
             - "cities"
             - "preferredPrimary"
             type: "object"
             x-kubernetes-validations:
-            - message: "cities must name at least three cities: with fewer, no majority\
-                \ survives the loss of one"
-              rule: "self.cities.size() >= 3"
-            - message: "cities must name an odd number of cities: an even number tolerates\
-                \ no more losses than one fewer; add or remove one"
-              rule: "self.cities.size() % 2 == 1"
+            - message: "cities must name at least three cities, or two cities and\
+                \ a witness: with fewer, no majority survives the loss of one"
+              rule: "self.cities.size() >= 3 || self.cities.size() == 2 && has(self.witness)"
+            - message: "cities must name an odd number of cities, unless there is\
+                \ a witness: set witness, or add or remove a city"
+              rule: "self.cities.size() % 2 == 1 || has(self.witness)"
+            - message: "witness is only for an even number of cities: remove it, because\
+                \ an odd number has a majority without it"
+              rule: "!has(self.witness) || self.cities.size() % 2 == 0"
+            - message: "witness must not be one of cities: name a third place, which\
+                \ doesn't fail together with a city"
+              rule: "!has(self.witness) || !(self.witness in self.cities)"
             - message: "cities names a city twice: list each city once"
               rule: "self.cities.all(c, self.cities.exists_one(d, d == c))"
             - message: "cities of a living estate can't be added or removed, for the\
@@ -528,9 +543,11 @@ spec:
               conditions:
                 description: "Ready: the estate has one writing primary and streaming\
                   \ standbys. Valid: the spec and its CityClusters can be worked with.\
-                  \ QuorumReachable. QuorumSound: the quorum's members answer, have\
-                  \ space, raise no alarm and are new enough, and nothing there is\
-                  \ too long to be Siaga's. Fenced: this city's fence is sound. FreezeCovered:\
+                  \ QuorumReachable. QuorumSpread: no one city has so many members\
+                  \ of the quorum that its loss takes the majority, and the witness\
+                  \ answers. QuorumSound: the quorum's members answer, have space,\
+                  \ raise no alarm and are new enough, and nothing there is too long\
+                  \ to be Siaga's. Fenced: this city's fence is sound. FreezeCovered:\
                   \ members of this city that freeze are ended before another may\
                   \ be promoted, even when the operator is dead. PromotionCovered:\
                   \ so are promotions that are under way when this city loses primacy.\
@@ -719,8 +736,8 @@ spec:
                 type: "string"
               ifLost:
                 description: "What would be decided if a city were lost now, for each\
-                  \ city; absent while the quorum can't be asked. Who would be next\
-                  \ is looked at again every half minute."
+                  \ city and the witness; absent while the quorum can't be asked.\
+                  \ Who would be next is looked at again every half minute."
                 items:
                   properties:
                     at:

@@ -21,10 +21,11 @@ try: jdk target/test.classpath $(TRY) ## Try manifests in one city: FILE=my.yaml
 	@$(IN_SANDBOX) dev.siaga.lab.tryout.TryMain $(RUN) "$$FILE"
 
 .PHONY: demo
-demo: preflight image-base target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; MAKER=zalando or percona: databases that their operators make)
+demo: preflight image-base target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; CITIES=2: with a witness; MAKER=zalando or percona: databases that their operators make)
+	@case "$(CITIES)" in 2 | 3) ;; *) echo "CITIES must be 2 or 3 for the demo" >&2; exit 1 ;; esac
 	@tools/install $(MAKER:percona=percona-operator) >/dev/null
 	@$(MVN) -q package -DskipTests
-	@$(IN_SANDBOX) dev.siaga.lab.estate.DemoMain $(RUN) $(if $(KEEP),keep) $(MAKER)
+	@$(IN_SANDBOX) dev.siaga.lab.estate.DemoMain $(RUN) $(if $(KEEP),keep) $(CITIES) $(MAKER)
 
 .PHONY: fault
 fault: HEAP = 768m
@@ -101,7 +102,7 @@ FIRST ?= 1
 CITIES ?= 3
 THREADS ?= 2
 .PHONY: simulate
-simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=3 or 5 (SEEDS=1 tells one; MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
+simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=2 to 5 (SEEDS=1 tells one; MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
 	@$(MVN) -q test-compile
 	@$(JAVA_OF_HISTORIES) dev.siaga.simulation.SimulateMain $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)"
 

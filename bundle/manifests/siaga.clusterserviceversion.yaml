@@ -109,7 +109,7 @@ spec:
       specDescriptors:
       - path: "cities"
         displayName: "Cities"
-        description: "An odd number of them and at least three."
+        description: "Three or five; or two or four with a witness."
       - path: "preferredPrimary"
         displayName: "Preferred primary"
         description: "The city that is primary when all is well."

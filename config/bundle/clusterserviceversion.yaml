@@ -57,7 +57,7 @@ spec:
           - {kind: Service, name: "", version: v1}
           - {kind: EndpointSlice, name: "", version: v1}
         specDescriptors:
-          - {path: cities, displayName: Cities, description: An odd number of them and at least three.}
+          - {path: cities, displayName: Cities, description: Three or five; or two or four with a witness.}
           - {path: preferredPrimary, displayName: Preferred primary, description: The city that is primary when all is well.}
           - {path: rto, displayName: Recovery time objective, description: How long nobody may write.}
           - {path: rpo, displayName: Recovery point objective, description: How many seconds of writes may be lost.}

@@ -3,6 +3,10 @@
 # The name of this city, as FailoverPolicy.spec.cities and the CityCluster call it. Required.
 city: ""
 
+# true installs only the member of the quorum, for an estate of two cities (docs/two-cities.md). city is then the name
+# of the witness, quorum.member must be enabled, and quorum.endpoints is not needed.
+witness: false
+
 quorum:
   # The members of the quorum, this city's own first. Required.
   endpoints: []

@@ -1,3 +1,4 @@
+{{- if not .Values.witness }}
 {{- if .Values.dashboards.enabled }}
 apiVersion: v1
 kind: ConfigMap
@@ -9,4 +10,5 @@ data:
   {{- range $path, $content := .Files.Glob "files/*.json" }}
   {{ base $path }}: {{ toString $content | toJson }}
   {{- end }}
+{{- end }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- if not .Values.witness }}
 {{- range (.Values.guards | default dict).namespaces }}
 ---
 apiVersion: v1
@@ -8,4 +9,5 @@ metadata:
   labels: {{ include "siaga.labels" $ | fromJson | merge (dict "siaga.dev/guards" "2") | toJson }}
 data:
   {{- ($.Files.Glob "files/guards/*").AsConfig | nindent 2 }}
+{{- end }}
 {{- end }}

@@ -80,6 +80,14 @@ spec:
             summary: The quorum takes nothing that {{ $labels.city }} writes
             description: "It answers, and a primary of {{ $labels.namespace }}/{{ $labels.policy }} in {{ $labels.city }} is fenced all the same. The condition QuorumReachable says why: most likely its space is used up."
             runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagaquorumrefuses
+        - alert: SiagaWitnessDown
+          expr: siaga_witness_reachable == 0
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: The witness doesn't answer {{ $labels.city }}
+            description: "{{ $labels.namespace }}/{{ $labels.policy }} still takes writes, but they stop if one city is lost too."
+            runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagawitnessdown
         - alert: SiagaQuorumSpaceLow
           expr: max(siaga_quorum_space_used) > 0.8
           for: 2m

@@ -314,6 +314,22 @@ tests:
       - expr: 'count by (severity) (ALERTS{alertname="SiagaFenceUnsound", alertstate="firing"})'
         eval_time: 9m
         exp_samples: []
+  - name: SiagaWitnessDown fires
+    interval: 1m
+    input_series:
+      - {series: 'siaga_witness_reachable{namespace="orders", policy="orders", city="jakarta"}', values: '1 0x5'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaWitnessDown", alertstate="firing"})'
+        eval_time: 3m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: SiagaWitnessDown stays silent
+    interval: 1m
+    input_series:
+      - {series: 'siaga_witness_reachable{namespace="orders", policy="orders", city="jakarta"}', values: '1 1 1 0 1'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaWitnessDown", alertstate="firing"})'
+        eval_time: 3m
+        exp_samples: []
   - name: SiagaDecisionsFlapping fires
     interval: 1m
     input_series:

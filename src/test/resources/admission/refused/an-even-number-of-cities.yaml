@@ -1,4 +1,4 @@
-# expect: an even number tolerates no more losses than one fewer
+# expect: an odd number of cities, unless there is a witness
 apiVersion: siaga.dev/v1alpha1
 kind: FailoverPolicy
 metadata: {name: orders}

@@ -22,6 +22,7 @@ public final class Lab implements AutoCloseable {
     private final Quorum quorum;
     private final Layout layout;
     private final Map<City, LabCity> cities = new LinkedHashMap<>();
+    private final Optional<LabWitness> witness;
     private ControlSocket control;
 
     private Lab(Path runFolder, Path images, Layout layout, Progress progress) {
@@ -29,8 +30,9 @@ public final class Lab implements AutoCloseable {
         run = RunFolder.fresh(runFolder);
         this.progress = progress;
         tools = Tools.installed();
-        network = Network.create(layout.cities());
-        quorum = Quorum.create(layout.cities(), tools, run);
+        network = Network.create(layout.places());
+        quorum = Quorum.create(layout.places(), tools, run);
+        witness = layout.witness().map(place -> new LabWitness(place, run, network, quorum));
         everyCity()
                 .forEach(city -> cities.put(
                         city, new LabCity(city, run, network, quorum, tools, images.toAbsolutePath(), layout.nodes())));
@@ -56,8 +58,9 @@ public final class Lab implements AutoCloseable {
         progress.say("logs are in " + runFolder.toAbsolutePath().resolve("logs"));
         var lab = new Lab(runFolder, images, layout, progress);
         try {
+            lab.witness.ifPresent(LabWitness::powerOn);
             lab.inEveryCity(city -> city.powerOn(progress));
-            lab.quorum.awaitHealthy(layout.cities());
+            lab.quorum.awaitHealthy(layout.places());
             lab.control = ControlSocket.open(lab.run.path(), new Verbs(lab)::execute);
             progress.say(layout.cities().size() + " cities and their quorum are up");
             return lab;
@@ -210,12 +213,14 @@ public final class Lab implements AutoCloseable {
 
     /** Every process of the city dies at once and its network falls silent: Pods, control plane, quorum member, Nodes. */
     public void powerCut(String city) {
-        city(city).powerCut();
+        witness.filter(found -> found.is(city))
+                .ifPresentOrElse(LabWitness::powerCut, () -> city(city).powerCut());
     }
 
     /** Power returns: everything starts again on the data it had. */
     public void restore(String city) {
-        city(city).powerOn(progress);
+        witness.filter(found -> found.is(city))
+                .ifPresentOrElse(LabWitness::powerOn, () -> city(city).powerOn(progress));
     }
 
     public void cut(String one, String other) {
@@ -283,6 +288,7 @@ public final class Lab implements AutoCloseable {
             control.close();
         }
         inEveryCity(LabCity::close);
+        witness.ifPresent(LabWitness::close);
         network.remove();
     }
 }

@@ -47,11 +47,11 @@ public final class LabQuorum {
             stalled.forEach(QuorumLinks.Link::end);
             return stalled.isEmpty();
         });
-        quorum.awaitHealthy(List.copyOf(cities.keySet()));
+        quorum.awaitHealthy(quorum.places());
     }
 
     List<QuorumLinks.Link> stalled() {
-        return cities.keySet().stream()
+        return quorum.places().stream()
                 .flatMap(city -> QuorumLinks.stalled(city).stream())
                 .toList();
     }

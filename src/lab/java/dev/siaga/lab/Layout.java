@@ -2,12 +2,14 @@ package dev.siaga.lab;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a lab is made of.
  *
- * @param cities an odd number of them; the first begins as primary
+ * @param cities the first begins as primary. An even number gets a witness
  * @param disks the size, such as {@code 900m}, of the disk that a city's volumes share and that can be filled; it is kept in memory
  * @param operators replicas of Siaga in each city
  * @param settings of Siaga, as environment variables, beside those of every lab
@@ -27,10 +29,23 @@ public record Layout(
     /** Five of them, with one operator each: a machine of two processors starts no more in time. */
     public static final Layout FIVE = new Layout(City.FIVE, Map.of(), 1, Map.of(), true, Release.THIS);
 
+    /** Jakarta and Bandung, with the witness in Surabaya. */
+    public static final Layout TWO = new Layout(City.ALL.subList(0, 2), Map.of(), 2, Map.of(), true, Release.THIS);
+
     public Layout {
         cities = List.copyOf(cities);
         disks = Map.copyOf(disks);
         settings = Map.copyOf(settings);
+    }
+
+    /** The place that runs only a member of the quorum. */
+    public Optional<City> witness() {
+        return cities.size() % 2 == 0 ? Optional.of(City.FIVE.get(cities.size())) : Optional.empty();
+    }
+
+    /** The cities and the witness. */
+    public List<City> places() {
+        return Stream.concat(cities.stream(), witness().stream()).toList();
     }
 
     /** In each city. The third is for the reporting database, which five cities have no processor time for. */

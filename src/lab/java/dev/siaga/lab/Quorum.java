@@ -87,6 +87,11 @@ final class Quorum {
                                 .toString())));
     }
 
+    /** Where its members are. */
+    List<City> places() {
+        return cities;
+    }
+
     static String endpointOf(City city) {
         return "https://" + city.hostIp() + ":" + CLIENT_PORT;
     }

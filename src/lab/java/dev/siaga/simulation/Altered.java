@@ -1,6 +1,5 @@
 package dev.siaga.simulation;
 
-import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.rules.failover.model.DiscardPolicy;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
@@ -76,7 +75,8 @@ public final class Altered {
                 commits,
                 estate.alwaysWaitForFence(),
                 estate.discard(),
-                PatroniTraits.TRAITS));
+                estate.engine(),
+                estate.witness()));
     }
 
     public Altered with(DiscardPolicy discard) {
@@ -100,7 +100,8 @@ public final class Altered {
                 e.commits(),
                 e.alwaysWaitForFence(),
                 discard,
-                PatroniTraits.TRAITS);
+                e.engine(),
+                e.witness());
     }
 
     public Altered with(Storage other) {

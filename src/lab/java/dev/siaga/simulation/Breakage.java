@@ -28,6 +28,11 @@ final class Breakage {
         return world.oneOf(estate.cities);
     }
 
+    /** The place of this city, or sometimes that of the witness if there is one. */
+    private int orWitness(SimCity city) {
+        return estate.places() > estate.cities.size() && world.chance(0.5) ? estate.cities.size() : city.index;
+    }
+
     /** What undoes it; empty when it could not happen here and now. */
     Optional<Runnable> of(Fault fault, SimCity city) {
         Member member = world.oneOf(city.members);
@@ -39,7 +44,7 @@ final class Breakage {
             case CITY_CUT_OFF -> Optional.of(cut(city, true, true));
             case CITY_UNHEARD -> Optional.of(cut(city, true, false));
             case CITY_DEAF -> Optional.of(cut(city, false, true));
-            case LINK_CUT -> Optional.of(linkCut(city, anyCity()));
+            case LINK_CUT -> Optional.of(linkCut(city.index, orWitness(anyCity())));
             case UNRELIABLE_NETWORK -> {
                 estate.network.unreliable = true;
                 yield Optional.of(() -> estate.network.unreliable = false);
@@ -161,13 +166,14 @@ final class Breakage {
                 etcd.elect(etcd.leader());
                 yield Optional.of(NOTHING);
             }
-            case ETCD_MEMBER_DOWN -> Optional.of(etcdDown(List.of(city.index)));
+            case ETCD_MEMBER_DOWN -> Optional.of(etcdDown(List.of(orWitness(city))));
             case ETCD_FREEZE -> {
-                if (etcd.frozen[city.index]) {
+                int place = orWitness(city);
+                if (etcd.frozen[place]) {
                     yield Optional.empty();
                 }
-                etcd.freeze(city.index);
-                yield Optional.of(() -> etcd.thaw(city.index));
+                etcd.freeze(place);
+                yield Optional.of(() -> etcd.thaw(place));
             }
             case ETCD_ANSWERS_LATE -> {
                 etcd.slowAnswers = true;
@@ -181,8 +187,8 @@ final class Breakage {
             case QUORUM_SET_BACK -> restored(etcd.backups.oldest());
             case ETCD_MAJORITY_DOWN -> {
                 List<Integer> some = new ArrayList<>();
-                for (int i = 0; i <= estate.cities.size() / 2; i++) {
-                    some.add((city.index + i) % estate.cities.size());
+                for (int i = 0; i <= estate.places() / 2; i++) {
+                    some.add((city.index + i) % estate.places());
                 }
                 yield Optional.of(etcdDown(some));
             }
@@ -242,25 +248,25 @@ final class Breakage {
     }
 
     private void apply(SimCity city, boolean out, boolean in, boolean cuts) {
-        for (SimCity other : estate.cities) {
-            if (other != city && out) {
-                change(city, other, cuts);
+        for (int other = 0; other < estate.places(); other++) {
+            if (other != city.index && out) {
+                change(city.index, other, cuts);
             }
-            if (other != city && in) {
-                change(other, city, cuts);
+            if (other != city.index && in) {
+                change(other, city.index, cuts);
             }
         }
     }
 
-    private void change(SimCity from, SimCity to, boolean cuts) {
+    private void change(int from, int to, boolean cuts) {
         if (cuts) {
-            estate.network.cut(from.index, to.index);
+            estate.network.cut(from, to);
         } else {
-            estate.network.mend(from.index, to.index);
+            estate.network.mend(from, to);
         }
     }
 
-    private Runnable linkCut(SimCity one, SimCity other) {
+    private Runnable linkCut(int one, int other) {
         boolean back = world.chance(0.6);
         if (one == other) {
             return NOTHING;
@@ -279,14 +285,14 @@ final class Breakage {
 
     private Runnable etcdDown(List<Integer> which) {
         which.forEach(i -> estate.etcd.down[i] = true);
-        return () -> which.forEach(i -> estate.etcd.down[i] = !estate.cities.get(i).powered);
+        return () ->
+                which.forEach(i -> estate.etcd.down[i] = i < estate.cities.size() && !estate.cities.get(i).powered);
     }
 
     /** A human restores a backup of the quorum, or begins it anew: its members are down meanwhile. */
     private Optional<Runnable> restored(Backups.Backup backup) {
-        List<Integer> all = java.util.stream.IntStream.range(0, estate.cities.size())
-                .boxed()
-                .toList();
+        List<Integer> all =
+                java.util.stream.IntStream.range(0, estate.places()).boxed().toList();
         Runnable up = etcdDown(all);
         return Optional.of(() -> {
             up.run();

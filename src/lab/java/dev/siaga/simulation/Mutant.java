@@ -102,7 +102,10 @@ enum Mutant {
     /** Commits are taken to wait because the configuration says so. SwitchedOffTest shows it. */
     CONFIGURATION_BELIEVED,
     /** Data is rewound and deleted whatever the policy says, and without a copy. */
-    NO_DISCARD_GATE;
+    NO_DISCARD_GATE,
+
+    /** Commits stop waiting, and the quorum's record goes on saying that they wait. TwoCitiesTest shows it. */
+    DEGRADE_UNRECORDED;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);
@@ -254,6 +257,15 @@ enum Mutant {
                                 r.divergence(),
                                 Reason.REJOINING,
                                 "")
+                        : d;
+            case DEGRADE_UNRECORDED ->
+                d instanceof FailoverDecision.RecordSyncStandbys record
+                                && !record.syncStandbys().waits()
+                                && s.quorum() instanceof Quorum.Reachable q
+                                && q.epoch()
+                                        .filter(last -> last.syncStandbys().waits())
+                                        .isPresent()
+                        ? new FailoverDecision.SetSyncStandbyNames(Optional.empty(), Reason.COMMITS_AWAITED, "")
                         : d;
             case ANYONE_CONTENDS ->
                 d instanceof FailoverDecision.Hold h

@@ -35,7 +35,9 @@ record Scenario(
                 cities,
                 world.chance(0.6) ? 2 : world.chance(0.5) ? 1 : 3,
                 world.chance(0.7) ? 1 : 2,
-                small ? lab(watchdog) : wide(watchdog),
+                cities % 2 == 0 && world.chance(0.3)
+                        ? withLongRpo(wide(watchdog))
+                        : small ? lab(watchdog) : wide(watchdog),
                 world.chance(0.6) ? Estate.OnRpoBreach.HOLD : Estate.OnRpoBreach.PROMOTE,
                 !operatorsOnly && world.chance(0.3) ? Estate.Failback.AUTOMATIC : Estate.Failback.MANUAL,
                 operatorsOnly,
@@ -74,6 +76,21 @@ record Scenario(
                 Duration.ofSeconds(60));
     }
 
+    /** Longer than commits wait before they degrade. With a shorter one, the rpo alone keeps a stale standby from being promoted. */
+    private static Timing withLongRpo(Timing t) {
+        return new Timing(
+                t.lease(),
+                t.renewEvery(),
+                t.margin(),
+                t.lock(),
+                t.watchdogRequired(),
+                t.stopMargin(),
+                t.databaseDownAfter(),
+                t.recoveryTime(),
+                Duration.ofMinutes(1),
+                t.coolDown());
+    }
+
     List<City> names() {
         List<String> all = List.of("jakarta", "bandung", "surabaya", "medan", "makassar", "denpasar", "palembang");
         return IntStream.range(0, cities).mapToObj(i -> new City(all.get(i))).toList();
@@ -98,7 +115,8 @@ record Scenario(
                 commits,
                 alwaysWaitForFence,
                 new DiscardPolicy(discarding.mode(), Optional.empty()),
-                PatroniTraits.TRAITS);
+                PatroniTraits.TRAITS,
+                Optional.of(new City("witness")).filter(_ -> cities % 2 == 0));
     }
 
     /** How long after the last fault has healed an estate may take to converge. */

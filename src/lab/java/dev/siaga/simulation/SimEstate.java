@@ -59,11 +59,11 @@ final class SimEstate {
         busy = (seed & 4) != 0;
         scenario = Scenario.of(world, cityCount, commits, (seed & 0x70) == 0x70, Discarding.of(seed));
         names = scenario.names();
-        network = new Network(world, cityCount);
+        network = new Network(world, places());
         stopMargin = scenario.timing().stopMargin().toNanos();
         lateness = world.chance(0.5) ? 0 : 300 * World.MS;
         witness = new Witness(this);
-        etcd = new SimEtcd(world, network, cityCount, witness);
+        etcd = new SimEtcd(world, network, places(), witness);
         policies = new Estate[cityCount];
         starved = new boolean[cityCount];
         java.util.Arrays.fill(policies, scenario.policy(Optional.empty(), false, false));
@@ -213,5 +213,10 @@ final class SimEstate {
             }
         }
         return Optional.empty();
+    }
+
+    /** Those with a member of the quorum. With an even number of cities, the last one is the witness. */
+    int places() {
+        return names.size() | 1;
     }
 }

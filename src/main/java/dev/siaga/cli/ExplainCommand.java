@@ -3,6 +3,7 @@ package dev.siaga.cli;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Loss;
+import dev.siaga.rules.failover.model.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class ExplainCommand extends EstateCommand implements Callable<Integer> {
             names = "--if-lost",
             paramLabel = "CITY",
             description =
-                    "Only what the loss of this city would lead to. Exit code 1 when nobody would be primary, or the answer is outdated.")
+                    "Only what the loss of this city, or of the witness, would lead to. Exit code 1 when nobody would be primary, commits would wait, or the answer is outdated.")
     private Optional<String> lost = Optional.empty();
 
     @Override
@@ -46,7 +47,7 @@ final class ExplainCommand extends EstateCommand implements Callable<Integer> {
         if (outdated.isPresent()) {
             throw new Problem(outdated.get());
         }
-        return loss.primary() == null ? 1 : 0;
+        return loss.primary() == null || Reason.COMMITS_AWAITED.word().equals(loss.reason()) ? 1 : 0;
     }
 
     private static List<String> warned(Optional<String> outdated, List<String> lines) {
@@ -54,7 +55,8 @@ final class ExplainCommand extends EstateCommand implements Callable<Integer> {
     }
 
     private static Loss loss(FailoverPolicy policy, FailoverPolicyStatus status, String city) {
-        if (!policy.getSpec().cities().contains(city)) {
+        if (!policy.getSpec().cities().contains(city)
+                && !city.equals(policy.getSpec().witness())) {
             throw new Problem("%s is no city of this estate: its cities are %s"
                     .formatted(city, String.join(", ", policy.getSpec().cities())));
         }

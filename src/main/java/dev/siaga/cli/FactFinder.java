@@ -127,7 +127,11 @@ final class FactFinder {
                         usable.estate().upstreams().get(new City(city)),
                         members,
                         local.scope())),
-                WayFacts.placeholders(usable.estate()));
+                WayFacts.placeholders(usable.estate()),
+                usable.estate()
+                        .witness()
+                        .filter(_ -> usable.estate().cities().size() == 2)
+                        .map(_ -> usable.estate().commits()));
     }
 
     static <T> Known<T> known(Supplier<T> question) {

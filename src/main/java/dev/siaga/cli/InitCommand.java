@@ -31,8 +31,15 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
             split = ",",
             required = true,
             description =
-                    "The cities, an odd number of at least three; each with its context, if that isn't called like the city.")
+                    "The cities: an odd number from three on, or an even number with --witness; each with its context, if that isn't called like the city.")
     private List<String> cities = List.of();
+
+    @Option(
+            names = "--witness",
+            paramLabel = "NAME",
+            description =
+                    "With two or four cities: the name of the quorum's member in a further place, which runs no database.")
+    private Optional<String> witness = Optional.empty();
 
     @Option(names = "--scope", paramLabel = "SCOPE", description = "Patroni's scope, where a namespace has several.")
     private Optional<String> scope = Optional.empty();
@@ -73,7 +80,7 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new Problem(
                         "no Patroni cluster was found that Siaga can work with: " + String.join("; ", notes)));
-        write(InitManifests.of(estate, List.copyOf(contexts.keySet()), model, found, notes, operators));
+        write(InitManifests.of(estate, List.copyOf(contexts.keySet()), witness, model, found, notes, operators));
         return 0;
     }
 
@@ -83,8 +90,16 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
             String[] parts = city.split("=", 2);
             contexts.put(parts[0], parts.length == 2 ? parts[1] : parts[0]);
         });
-        if (contexts.size() < 3 || contexts.size() % 2 == 0) {
-            throw new Problem("an estate has an odd number of cities, at least three: --city names " + contexts.size());
+        int votes = contexts.size() + (witness.isPresent() ? 1 : 0);
+        if (votes < 3 || votes % 2 == 0) {
+            throw new Problem(
+                    "an estate has an odd number of cities, at least three, or an even number and --witness: --city names "
+                            + contexts.size());
+        }
+        if (witness.filter(name -> contexts.containsKey(name) || !name.matches("[a-z]([-a-z0-9]{0,30}[a-z0-9])?"))
+                .isPresent()) {
+            throw new Problem(
+                    "--witness must name a further place, in at most 32 small letters, digits and hyphens: give the name of its etcd member");
         }
         return contexts;
     }

@@ -25,6 +25,7 @@ final class InitManifests {
     static String of(
             String estate,
             List<String> cities,
+            Optional<String> witness,
             FoundPatroni any,
             Map<String, FoundPatroni> found,
             List<String> notes,
@@ -38,7 +39,8 @@ final class InitManifests {
                         Stream.concat(notes.stream().map(Words::printable), InitOwners.notes(any.maker()).stream())
                                 .map(note -> "# " + note + "\n")
                                 .collect(Collectors.joining()),
-                        policy(estate, any.namespace(), cities, primary(cities, found), slowest(seen)),
+                        policy(estate, any.namespace(), cities, primary(cities, found), slowest(seen))
+                                + witness.map(InitManifests::witness).orElse(""),
                         cities.stream()
                                 .map(city -> cluster(city, cities, any, Optional.ofNullable(found.get(city))))
                                 .collect(Collectors.joining()),
@@ -131,6 +133,18 @@ final class InitManifests {
                         timing.ttl().toSeconds(),
                         timing.loopWait().toSeconds(),
                         timing.retryTimeout().toSeconds());
+    }
+
+    private static String witness(String name) {
+        return """
+                  witness: %s # the name of its etcd member; it runs no database and no operator
+                  replication: Asynchronous # a failover may lose the last writes. With Synchronous it loses none
+                  # With Synchronous, choose what happens when too few cities are left to receive a commit. With two
+                  # cities that is so when either one is lost, also right after a failover:
+                  #   Wait     no commit is acknowledged until the other city is back.
+                  #   Degrade  commits go on after 10 s. Until the other city has caught up, only this city has them.
+                  onReplicasLost: Wait
+                """.formatted(name);
     }
 
     private static String cluster(String city, List<String> cities, FoundPatroni any, Optional<FoundPatroni> found) {

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 final class StatusText {
     private static final Set<String> ENDED = Set.of("Resolved", "PostmortemPending", "Closed", "Merged");
     private static final Duration STALE = Duration.ofMinutes(2);
+
+    private static final int TROUBLE = 6;
 
     private StatusText() {}
 
@@ -94,6 +97,8 @@ final class StatusText {
                     .findFirst();
             table.row(row(name, found, wide, now));
         }
+        Optional.ofNullable(policy.getSpec().witness())
+                .ifPresent(name -> table.row(witness(policy, name, headings.size())));
         return table.lines();
     }
 
@@ -115,6 +120,22 @@ final class StatusText {
             cells.add(Words.or(status.map(CityClusterStatus::systemIdentifier).orElse(null)));
             cells.add(Words.or(status.map(CityClusterStatus::permitUntil).orElse(null)));
         }
+        return cells;
+    }
+
+    private static List<String> witness(FailoverPolicy policy, String name, int columns) {
+        List<String> cells = new ArrayList<>(Collections.nCopies(columns, Words.NOTHING));
+        cells.set(0, name);
+        cells.set(1, "Witness");
+        cells.set(
+                TROUBLE,
+                Optional.ofNullable(policy.getStatus()).map(FailoverPolicyStatus::conditions).stream()
+                        .flatMap(List::stream)
+                        .filter(condition ->
+                                condition.getType().equals("QuorumSpread") && !"True".equals(condition.getStatus()))
+                        .map(condition -> Words.warning(condition.getReason()))
+                        .findFirst()
+                        .orElse(""));
         return cells;
     }
 

@@ -50,6 +50,16 @@ public final class CityAffairs {
     private volatile Optional<Maker> maker = Optional.empty();
     private volatile List<String> stalled = List.of();
     private volatile Optional<Lsn> walFrom = Optional.empty();
+    private volatile Optional<Boolean> witnessAnswers = Optional.empty();
+
+    /** Empty if the estate has no witness, or if that isn't known. */
+    public Optional<Boolean> witnessAnswers() {
+        return witnessAnswers;
+    }
+
+    public void witnessAnswers(Optional<Boolean> seen) {
+        witnessAnswers = seen;
+    }
 
     public void placed(Placement seen) {
         placement = Optional.of(seen);
@@ -188,7 +198,8 @@ public final class CityAffairs {
                         .formatted(service, serving == Serving.BACKUP ? "runs on the backup" : "is down"));
             }
         });
-        return new Heartbeat.Standing(placement.flatMap(Placement::violation), services(), degraded);
+        return new Heartbeat.Standing(placement.flatMap(Placement::violation), services(), degraded)
+                .witnessDown(!witnessAnswers.orElse(true));
     }
 
     private Heartbeat.Services services() {

@@ -127,7 +127,8 @@ public final class EstateMapping {
                 commits(spec),
                 Boolean.TRUE.equals(spec.fence().alwaysWait()),
                 discard,
-                PatroniTraits.TRAITS);
+                PatroniTraits.TRAITS,
+                Optional.ofNullable(spec.witness()).map(City::new));
     }
 
     private static DiscardPolicy discard(FailoverPolicy policy) {

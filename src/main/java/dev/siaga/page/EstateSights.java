@@ -92,7 +92,8 @@ class EstateSights {
                 watches.incidents(key.namespace()),
                 estate.reading().moves().stream()
                         .map(move -> Lines.move(move, course.of(move.epoch())))
-                        .toList());
+                        .toList(),
+                Optional.ofNullable(policy.getSpec().witness()));
     }
 
     /** A city may be chosen between two looks of the page: this one costs little, and nothing is drawn. */
@@ -134,7 +135,8 @@ class EstateSights {
                 List.of(),
                 watches.budgets(key.namespace()),
                 watches.incidents(key.namespace()),
-                List.of());
+                List.of(),
+                Optional.ofNullable(policy.getSpec().witness()));
     }
 
     /** While the quorum is silent the other cities may have elected another, of which nothing is heard here. */

@@ -83,6 +83,8 @@ interface Words {
 
     String quorumSilent(String age);
 
+    String witness(String name);
+
     String doing();
 
     String cities();

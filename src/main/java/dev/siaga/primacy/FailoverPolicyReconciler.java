@@ -195,7 +195,10 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                         last.result(),
                         last.obstacle(),
                         reader.leftOut(estate.key()).orElseGet(members::finding),
-                        conditions -> dns.of(conditions, estate.estate()),
+                        conditions -> Stream.concat(
+                                        Stream.of(members.layout().condition(conditions, estate.estate())),
+                                        dns.of(conditions, estate.estate()).stream())
+                                .toList(),
                         move -> reports.linksOf(estate, move)));
     }
 

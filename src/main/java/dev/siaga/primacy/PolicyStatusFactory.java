@@ -72,7 +72,7 @@ final class PolicyStatusFactory {
             RuleResult result,
             Optional<String> obstacle,
             MembersFinding members,
-            Function<Conditions, Optional<Condition>> dns,
+            Function<Conditions, List<Condition>> network,
             Function<PrimaryChange, MoveHistory.Links> linksOf) {
         Optional<FailoverPolicyStatus> before = Optional.ofNullable(policy.getStatus());
         FailoverDecision decision = result.decision();
@@ -110,7 +110,7 @@ final class PolicyStatusFactory {
                                 conditions.stream(),
                                 ReplicationStatus.condition(known, replication, s).stream(),
                                 DiscardStatus.condition(known, decision).stream(),
-                                dns.apply(known).stream())
+                                network.apply(known).stream())
                         .flatMap(Function.identity())
                         .toList());
     }

@@ -47,6 +47,7 @@ class PrimacyMetrics {
     private final Gauges lag;
     private final Gauges evidence;
     private final Gauges fence;
+    private final Gauges witness;
     private final Gauges candidates;
     private final LossMetrics losses;
     private final CommitMetrics commits;
@@ -65,6 +66,7 @@ class PrimacyMetrics {
         fence = gauge("siaga.fence.sound", "1 while this city's fence can be relied on");
         candidates = gauge(
                 "siaga.candidates", "Cities that could take over now without losing more than the recovery point");
+        witness = gauge("siaga.witness.reachable", "1 while the witness answers this city; absent without a witness");
         losses = new LossMetrics(registry);
         commits = new CommitMetrics(registry);
     }
@@ -114,6 +116,7 @@ class PrimacyMetrics {
         rows(evidence, r -> own(r, age(r)));
         rows(fence, r -> own(r, r.seen.ineligibleReason().isEmpty() ? 1 : 0));
         rows(candidates, PrimacyMetrics::successors);
+        rows(witness, r -> r.estate.affairs().witnessAnswers().stream().flatMap(answers -> own(r, answers ? 1 : 0)));
         losses.tell();
         commits.tell();
     }

@@ -48,7 +48,8 @@ record BeaconDocument(
         TrafficDocument traffic,
         WatchDocument watch,
         String leader,
-        SealDocument seal) {
+        SealDocument seal,
+        Boolean witnessDown) {
     Heartbeat parse() {
         return new Heartbeat(
                 new City(city),
@@ -68,7 +69,8 @@ record BeaconDocument(
                         Optional.ofNullable(services).orElse(Heartbeat.Services.UNKNOWN),
                         watched().weaknesses(),
                         balked,
-                        unsteady),
+                        unsteady,
+                        Boolean.TRUE.equals(witnessDown)),
                 Optional.ofNullable(highestHolder).map(City::new),
                 Optional.ofNullable(leader),
                 Optional.ofNullable(seal).map(SealDocument::parse));
@@ -98,7 +100,8 @@ record BeaconDocument(
                 TrafficDocument.of(traffic),
                 WatchDocument.of(findings, b.standing().degraded()),
                 b.leader().orElse(null),
-                b.receiverStopped().map(SealDocument::of).orElse(null));
+                b.receiverStopped().map(SealDocument::of).orElse(null),
+                b.standing().witnessDown() ? true : null);
     }
 
     QuorumSight.Reported sight() {

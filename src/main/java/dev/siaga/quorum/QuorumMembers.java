@@ -1,6 +1,7 @@
 package dev.siaga.quorum;
 
 import dev.siaga.adapter.etcd.EtcdClient;
+import dev.siaga.estate.EstateRegistry;
 import dev.siaga.operator.Loops;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -8,19 +9,24 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import org.jboss.logging.Logger;
 
-/** Asks the quorum's members once a minute how new they are and how much space they have left. Nothing of primacy waits for that, or depends on it. */
+/** Asks the quorum's members how new they are, how much space they have left, and where they run. Nothing of primacy waits for that, or depends on it. */
 @Singleton
 public class QuorumMembers {
     private static final Logger LOG = Logger.getLogger(QuorumMembers.class);
     private static final Duration EVERY = Duration.ofMinutes(1);
+    private static final Duration LAYOUT_EVERY = Duration.ofSeconds(5);
     private static final Duration EACH = Duration.ofSeconds(2);
 
     private final EtcdClient etcd;
     private final SpaceMetrics space;
     private final Loops loops;
+    private final EstateRegistry estates;
+    private QuorumLayout lastPoll = QuorumLayout.UNKNOWN;
+    private volatile QuorumLayout layout = QuorumLayout.UNKNOWN;
     private volatile MembersFinding finding = MembersFinding.NOT_ASKED;
 
-    QuorumMembers(EtcdClient etcd, SpaceMetrics space, Loops loops) {
+    QuorumMembers(EtcdClient etcd, SpaceMetrics space, Loops loops, EstateRegistry estates) {
+        this.estates = estates;
         this.etcd = etcd;
         this.space = space;
         this.loops = loops;
@@ -28,6 +34,7 @@ public class QuorumMembers {
 
     void start(@Observes StartupEvent started) {
         loops.start("quorum-members", EVERY, this::look);
+        loops.start("quorum-layout", LAYOUT_EVERY, this::pollLayout);
     }
 
     /** What was wrong with them at the last look, the gravest first. */
@@ -43,5 +50,16 @@ public class QuorumMembers {
             LOG.warnf("quorum=%s %s", now.reason(), now.message());
         }
         finding = now;
+    }
+
+    public QuorumLayout layout() {
+        return layout;
+    }
+
+    private void pollLayout() {
+        QuorumLayout polled = QuorumLayout.of(etcd.voters(EACH).values());
+        layout = polled.after(lastPoll);
+        lastPoll = polled;
+        estates.all().forEach(estate -> estate.affairs().witnessAnswers(layout.witnessAnswers(estate.estate())));
     }
 }

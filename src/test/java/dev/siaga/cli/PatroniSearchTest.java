@@ -217,7 +217,13 @@ class PatroniSearchTest {
 
         FoundPatroni found = PatroniSearch.in(cluster, Optional.of("shop-ha"));
         String written = InitManifests.of(
-                "shop", List.of("jakarta"), found, Map.of("jakarta", found), List.of(), "siaga-system");
+                "shop",
+                List.of("jakarta"),
+                Optional.empty(),
+                found,
+                Map.of("jakarta", found),
+                List.of(),
+                "siaga-system");
 
         assertTrue(written.contains("caSecret: shop-patroni-ca # CHANGE-ME: there is no such Secret"), written);
         assertTrue(written.contains("has a customTLSSecret"), written);

@@ -177,6 +177,7 @@ class PlainPartsTest {
         String text = InitManifests.of(
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
+                Optional.empty(),
                 seen,
                 Map.of("bandung", seen),
                 List.of("jakarta: not asked"),
@@ -200,6 +201,7 @@ class PlainPartsTest {
         String text = InitManifests.of(
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
+                Optional.empty(),
                 open,
                 Map.of("bandung", open),
                 List.of(),
@@ -215,6 +217,7 @@ class PlainPartsTest {
         String text = InitManifests.of(
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
+                Optional.empty(),
                 zalando,
                 Map.of("jakarta", zalando),
                 List.of(),
@@ -234,6 +237,7 @@ class PlainPartsTest {
         String text = InitManifests.of(
                 "orders",
                 List.of("jakarta", "bandung"),
+                Optional.empty(),
                 percona,
                 Map.of("jakarta", percona),
                 List.of(),

@@ -52,6 +52,7 @@ public final class GivenEstate {
         policy.getMetadata().setGeneration(3L);
         policy.setSpec(new FailoverPolicySpec(
                 cities,
+                null,
                 cities.getFirst(),
                 rto,
                 "10s",

@@ -116,6 +116,7 @@ class NameMappingTest {
     private static FailoverPolicySpec asking(FailoverPolicySpec s) {
         return new FailoverPolicySpec(
                 s.cities(),
+                null,
                 s.preferredPrimary(),
                 s.rto(),
                 s.rpo(),

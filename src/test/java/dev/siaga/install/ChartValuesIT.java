@@ -82,9 +82,27 @@ class ChartValuesIT {
                         .toList());
     }
 
+    @Test
+    void a_witness_gets_a_member_of_the_quorum_and_nothing_of_the_operator() throws IOException {
+        String page = Files.readString(Path.of("docs/two-cities.md"));
+        String values =
+                page.substring(page.indexOf("city: surabaya"), page.indexOf("```", page.indexOf("city: surabaya")));
+
+        List<JsonNode> objects = rendered(
+                "siaga:\n" + (values + "guards: {namespaces: [orders]}\nmonitoring: {enabled: true}\n").indent(2));
+
+        assertEquals(1, ofKinds(objects, "StatefulSet").size());
+        objects.forEach(object ->
+                assertTrue(object.at("/metadata/name").asText().startsWith("siaga-quorum"), object::toString));
+    }
+
     private List<JsonNode> rendered() throws IOException {
+        return rendered(VALUES);
+    }
+
+    private List<JsonNode> rendered(String values) throws IOException {
         Chart.in(folder.resolve("charts/siaga"));
-        Files.writeString(folder.resolve("values.yaml"), VALUES);
+        Files.writeString(folder.resolve("values.yaml"), values);
         Files.writeString(folder.resolve("Chart.yaml"), """
                 apiVersion: v2
                 name: platform

@@ -55,6 +55,7 @@ class RunbooksTest {
             "Open",
             "Primary",
             "Adopting",
+            "Spread",
             "Promoting",
             "Published",
             "PublishedElsewhere",

@@ -57,7 +57,8 @@ final class GivenBoard {
                         false,
                         OptionalLong.of(4096),
                         Optional.empty(),
-                        new Marks(Optional.of(CUT.plusMillis(8500)), Optional.of(CUT.plusMillis(19_000))))));
+                        new Marks(Optional.of(CUT.plusMillis(8500)), Optional.of(CUT.plusMillis(19_000))))),
+                Optional.empty());
     }
 
     static final List<DayCost> COSTS = List.of(

@@ -101,7 +101,8 @@ class NativePagesTest {
                         incident(false, Duration.ofDays(5))),
                 List.of(
                         move(OptionalLong.of(4096), Optional.empty()),
-                        move(OptionalLong.empty(), Optional.of(Duration.ofSeconds(10)))));
+                        move(OptionalLong.empty(), Optional.of(Duration.ofSeconds(10)))),
+                Optional.empty());
     }
 
     private static MoveLine move(OptionalLong lost, Optional<Duration> lostWithin) {
@@ -132,7 +133,8 @@ class NativePagesTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private static CityLine city(boolean live, Instant measured) {

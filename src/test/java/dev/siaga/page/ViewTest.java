@@ -80,7 +80,8 @@ class ViewTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
 
         String html = rendered(new Board(NOON, "jakarta", true, List.of(unseen)));
 
@@ -148,7 +149,8 @@ class ViewTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(move));
+                List.of(move),
+                Optional.empty());
         return rendered(new Board(NOON, "jakarta", true, List.of(estate)));
     }
 

@@ -25,6 +25,7 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +64,7 @@ class EveryReasonTest {
                 new RuleResult(CityState.of(estate.snapshot(NOON)), "any", decision),
                 Optional.empty(),
                 MembersFinding.NOT_ASKED,
-                _ -> Optional.empty(),
+                _ -> List.of(),
                 _ -> new MoveHistory.Links(Optional.empty(), Optional.empty())));
 
         FailoverPolicyStatus status = policy.getStatus();

@@ -43,7 +43,7 @@ class LevelStatusTest {
                 FailoverDecider.evaluate(seen),
                 Optional.empty(),
                 MembersFinding.NOT_ASKED,
-                _ -> Optional.empty(),
+                _ -> List.of(),
                 _ -> new MoveHistory.Links(Optional.empty(), Optional.empty()));
     }
 }

@@ -255,7 +255,7 @@ class PolicyStatusFactoryTest {
                 FailoverDecider.evaluate(snapshot),
                 obstacle,
                 MembersFinding.NOT_ASKED,
-                _ -> Optional.empty(),
+                _ -> List.of(),
                 move -> new MoveHistory.Links(
                         move.epoch() == 4 ? Optional.of("4bf92f3577b34da6a3ce929d0e0e4736") : Optional.empty(),
                         Optional.empty()));

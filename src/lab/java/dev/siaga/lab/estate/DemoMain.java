@@ -12,17 +12,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
 /**
  * {@code make demo}: Jakarta loses power under load, another city takes over, Jakarta comes back and follows it. Told as it happens, then
- * judged. Arguments: the run folder; {@code keep} to leave the cities running afterwards; the name of a {@link Maker} whose databases it shall be.
+ * judged. Arguments: the run folder; {@code keep} to leave the cities running afterwards; 2 or 3 for the number of cities; the name of a {@link Maker} whose databases it shall be.
  */
 public final class DemoMain {
     private static final String KEEP = "keep";
     private static final City LOST = City.JAKARTA;
-    /** Where the clients live whose outage is told: the cities that keep their power. */
-    private static final List<City> CLIENTS = RunningEstate.except(LOST);
 
     private static final Duration RPO = Duration.ofSeconds(10);
     /** The policy's RTO is what is promised; the aim is what the timing adds up to on an idle machine. */
@@ -38,11 +37,16 @@ public final class DemoMain {
 
     private final RunningEstate running;
     private final Progress progress;
+
+    /** Where the clients live whose outage is told: the cities that keep their power. */
+    private final List<City> clients;
+
     private long memory;
 
     private DemoMain(RunningEstate running, Progress progress) {
         this.running = running;
         this.progress = progress;
+        this.clients = running.lab().others(LOST);
     }
 
     /** Exits with 1 when something was not as expected. */
@@ -55,11 +59,12 @@ public final class DemoMain {
         var met = false;
         var words = List.of(args).subList(1, args.length);
         var maker = words.stream()
-                .filter(word -> !word.equals(KEEP))
+                .filter(word -> !Set.of(KEEP, "2", "3").contains(word))
                 .findFirst()
                 .map(Maker::named)
                 .orElse(Maker.MANIFESTS);
-        try (var running = RunningEstate.start(Path.of(args[0]), Layout.THREE, maker, progress)) {
+        try (var running = RunningEstate.start(
+                Path.of(args[0]), words.contains("2") ? Layout.TWO : Layout.THREE, maker, progress)) {
             try (var _ = new Narrator(running, progress)) {
                 met = new DemoMain(running, progress).powerCut();
             }
@@ -74,7 +79,7 @@ public final class DemoMain {
         running.until(
                 "some load",
                 PATIENCE,
-                () -> running.judges().journal(CLIENTS.getFirst()).acknowledged() > 250);
+                () -> running.judges().journal(clients.getFirst()).acknowledged() > 250);
         var old = running.estate().primary().orElseThrow();
         memory = Footprint.mebibytes();
         var oldData = Divergence.dataFolder(running, old);
@@ -97,7 +102,7 @@ public final class DemoMain {
 
     /** When each client was first told a commit again, soonest first. */
     private List<Duration> recovery(Instant fault) {
-        return CLIENTS.stream()
+        return clients.stream()
                 .map(city -> running.awaitRecovery(fault, city, PATIENCE))
                 .sorted()
                 .toList();
@@ -115,7 +120,11 @@ public final class DemoMain {
         if (maker != Maker.MANIFESTS) {
             verdict.tell("who made the databases", "maker", maker.name());
         }
-        verdict.tell("Nodes", "nodes", running.lab().city(primary.name()).nodeKind())
+        verdict.tell(
+                        "cities with a database",
+                        "cities",
+                        running.lab().everyCity().size())
+                .tell("Nodes", "nodes", running.lab().city(primary.name()).nodeKind())
                 .tell(
                         "PostgreSQL",
                         "postgres",
@@ -151,15 +160,12 @@ public final class DemoMain {
                         seconds(rejoin),
                         "it streams",
                         running.estate().isStreaming(primary))
-                .expect(
-                        "memory of all three cities, MiB",
-                        "memory_mib",
-                        memory,
-                        "at most " + allowed,
-                        memory <= allowed)
+                .expect("memory of all cities, MiB", "memory_mib", memory, "at most " + allowed, memory <= allowed)
                 .expect("primary", "primary", primary, "not " + LOST, !primary.equals(LOST));
-        City.ALL.forEach(
-                city -> verdict.tell(city + " is", city.name(), running.estate().role(city)));
+        running.lab()
+                .everyCity()
+                .forEach(city ->
+                        verdict.tell(city + " is", city.name(), running.estate().role(city)));
         verdict.print();
         running.judges().verify();
         return verdict.met();

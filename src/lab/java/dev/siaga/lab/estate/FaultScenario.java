@@ -104,7 +104,7 @@ abstract class FaultScenario {
     void whole(TestInfo scenario) {
         old = running.settle();
         KeptCopies.remove(lab());
-        running.awaitWrites(City.ALL, toHeal());
+        running.awaitWrites(lab().everyCity(), toHeal());
         epoch = running.policies().epoch();
         handovers = running.judges().probe().handovers().size();
         progress.say("SCENARIO " + scenario.getDisplayName() + "; " + old + " is primary under epoch " + epoch);
@@ -193,7 +193,7 @@ abstract class FaultScenario {
     }
 
     List<City> others() {
-        return RunningEstate.except(old);
+        return lab().everyCity().stream().filter(city -> !city.equals(old)).toList();
     }
 
     void awaitWritersLed(City city, String address) {
@@ -245,7 +245,7 @@ abstract class FaultScenario {
 
     /** The longest time for which any city's writer was told nothing since an instant. */
     Duration longestOutage(Instant since) {
-        return City.ALL.stream()
+        return lab().everyCity().stream()
                 .map(city -> running.judges().journal(city).since(since).longestOutage())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();

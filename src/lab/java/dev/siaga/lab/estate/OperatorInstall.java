@@ -96,7 +96,7 @@ public final class OperatorInstall {
     }
 
     private static Map<String, String> wordsOfOperator(Lab lab, Layout layout, City city) {
-        var quorum = Stream.concat(Stream.of(city), lab.others(city).stream())
+        var quorum = Stream.concat(Stream.of(city), city.nearest(layout.places()).stream())
                 .map(each -> "https://" + each.quorumName() + ":2479")
                 .collect(Collectors.joining(","));
         return Map.of(
@@ -124,6 +124,7 @@ public final class OperatorInstall {
         var discard = maker == Maker.MANIFESTS ? "Keep" : "Delete";
         var text = POLICY.filled(Map.of(
                         "cities", names(cities), "first", cities.getFirst().name(), "discard", discard))
+                + lab.layout().witness().map("  witness: %s\n"::formatted).orElse("")
                 + cities.stream()
                         .map(city -> CITY.filled(wordsOf(lab, maker, city, parts)))
                         .collect(Collectors.joining());

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -177,5 +178,9 @@ public final class Policies {
         return Optional.ofNullable(status.lastDecision())
                 .map(decision -> decision.action() + " (" + decision.reason() + ")")
                 .orElse("no decision");
+    }
+
+    List<City> cities() {
+        return lab.everyCity();
     }
 }

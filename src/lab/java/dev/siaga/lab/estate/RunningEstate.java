@@ -126,7 +126,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     void verifyHealed(Duration patience) {
         try {
             settle();
-            awaitWrites(City.ALL, patience);
+            awaitWrites(lab.everyCity(), patience);
         } finally {
             judges().verify();
         }
@@ -178,6 +178,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     /** Every road is open, every city has power and its operators are back. */
     public void undoFaults() {
         lab.healAll();
+        lab.layout().witness().ifPresent(witness -> lab.restore(witness.name()));
         for (City city : lab.everyCity()) {
             lab.city(city.name()).dnsDown(false);
             if (!lab.city(city.name()).hasPower()) {
@@ -261,7 +262,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     }
 
     private List<String> digests(Instant before) {
-        return City.ALL.stream()
+        return lab.everyCity().stream()
                 .flatMap(city -> estate.members(city).stream())
                 .map(member -> digest(member, before))
                 .toList();

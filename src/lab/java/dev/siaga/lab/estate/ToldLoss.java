@@ -33,7 +33,7 @@ record ToldLoss(List<String> words) {
     }
 
     private static ToldLoss read(Policies policies, City from) {
-        return new ToldLoss(City.ALL.stream()
+        return new ToldLoss(policies.cities().stream()
                 .map(city -> policies.status(city)
                         .map(FailoverPolicyStatus::history)
                         .flatMap(history -> latest(history, from))

@@ -64,6 +64,23 @@ final class Decoding {
         return answer.text("token").orElseThrow(() -> new MalformedAnswer("a login without token"));
     }
 
+    static MemberList memberList(Fields answer) {
+        return new MemberList(
+                answer.object("header")
+                        .flatMap(header -> header.text("member_id"))
+                        .orElse(""),
+                answer.list("members", member -> member).stream()
+                        .filter(member -> !member.flag("isLearner"))
+                        .map(member -> new MemberList.Voter(
+                                member.text("ID").orElse(""),
+                                member.text("name").orElse(""),
+                                member.texts("peerURLs").stream()
+                                        .findFirst()
+                                        .orElse("")
+                                        .replaceAll("^\\w+://|:\\d+/?$", "")))
+                        .toList());
+    }
+
     static MemberStatus memberStatus(Fields answer) {
         return new MemberStatus(
                 answer.text("version").orElseThrow(() -> new MalformedAnswer("a member without version")),

@@ -127,6 +127,13 @@ public class EtcdClient implements Etcd {
         return calls.askEach(call("maintenance", "status", Encoding.nothing(), Decoding::memberStatus), each);
     }
 
+    /** A member answers this only if it reaches a majority. */
+    public Map<URI, QuorumAnswer<MemberList>> voters(Duration each) {
+        return calls.askEach(
+                call("cluster", "member/list", Encoding.nothing().put("linearizable", true), Decoding::memberList),
+                each);
+    }
+
     private static <T> Call<T> call(String service, String method, ObjectNode request, Function<Fields, T> decode) {
         return new Call<>(service, method, request, done(decode), true);
     }

@@ -15,12 +15,20 @@ import java.util.List;
  * rules that relate fields to each other stand here as CEL, so that a policy that can't work is never stored.
  */
 @ValidationRule(
-        value = "self.cities.size() >= 3",
-        message = "cities must name at least three cities: with fewer, no majority survives the loss of one")
-@ValidationRule(
-        value = "self.cities.size() % 2 == 1",
+        value = "self.cities.size() >= 3 || self.cities.size() == 2 && has(self.witness)",
         message =
-                "cities must name an odd number of cities: an even number tolerates no more losses than one fewer; add or remove one")
+                "cities must name at least three cities, or two cities and a witness: with fewer, no majority survives the loss of one")
+@ValidationRule(
+        value = "self.cities.size() % 2 == 1 || has(self.witness)",
+        message =
+                "cities must name an odd number of cities, unless there is a witness: set witness, or add or remove a city")
+@ValidationRule(
+        value = "!has(self.witness) || self.cities.size() % 2 == 0",
+        message =
+                "witness is only for an even number of cities: remove it, because an odd number has a majority without it")
+@ValidationRule(
+        value = "!has(self.witness) || !(self.witness in self.cities)",
+        message = "witness must not be one of cities: name a third place, which doesn't fail together with a city")
 @ValidationRule(
         value = "self.cities.all(c, self.cities.exists_one(d, d == c))",
         message = "cities names a city twice: list each city once")
@@ -67,8 +75,14 @@ public record FailoverPolicySpec(
         @Required
         @Size(min = 1, max = 7)
         @JsonPropertyDescription(
-                "The cities of the estate: an odd number, at least three. Each is the name of a CityCluster in the same namespace. The order breaks ties when a new primary is chosen, and is all that may change while the policy exists.")
+                "The cities of the estate: an odd number from three on, or an even number and a witness. Each is the name of a CityCluster in the same namespace. The order breaks ties when a new primary is chosen, and is all that may change while the policy exists.")
         List<@Size(min = 1, max = 32) @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$") String> cities,
+
+        @Size(min = 1, max = 32)
+        @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$")
+        @JsonPropertyDescription(
+                "With two, four or six cities: the place that runs one more member of the quorum, but no database and no operator. Its etcd member has this name.")
+        String witness,
 
         @Required @Size(max = 32) @JsonPropertyDescription("The city that is primary when nothing is wrong.")
         String preferredPrimary,
@@ -101,7 +115,7 @@ public record FailoverPolicySpec(
         @Default("Asynchronous")
         @Pattern("^(Asynchronous|Synchronous)$")
         @JsonPropertyDescription(
-                "What a commit waits for. Asynchronous: for nobody in other cities; a failover may lose the last writes. Synchronous: until (cities - 1) / 2 other cities have it; no failover loses an acknowledged write, another city writes again within seconds, and each commit takes as long as the way to those cities and back.")
+                "What a commit waits for. Asynchronous: for nobody in other cities; a failover may lose the last writes. Synchronous: until half of all cities, rounded down, have received it from the primary city; no failover loses an acknowledged write, another city writes again within seconds, and each commit takes as long as the way to those cities and back.")
         String replication,
 
         @Default("Wait")

@@ -55,7 +55,7 @@ public record FailoverPolicyStatus(
         List<Move> history,
 
         @JsonPropertyDescription(
-                "What would be decided if a city were lost now, for each city; absent while the quorum can't be asked. Who would be next is looked at again every half minute.")
+                "What would be decided if a city were lost now, for each city and the witness; absent while the quorum can't be asked. Who would be next is looked at again every half minute.")
         @Size(max = 7)
         List<Loss> ifLost,
 
@@ -75,7 +75,7 @@ public record FailoverPolicyStatus(
         List<KeptCopy> copies,
 
         @JsonPropertyDescription(
-                "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters can be worked with. QuorumReachable. QuorumSound: the quorum's members answer, have space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: this city's fence is sound. FreezeCovered: members of this city that freeze are ended before another may be promoted, even when the operator is dead. PromotionCovered: so are promotions that are under way when this city loses primacy. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. DiscardPending, while a rewind or a deletion of data waits. NamesPublished, while spec.publicNames asks for any: what this city is to publish stands in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
+                "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters can be worked with. QuorumReachable. QuorumSpread: no one city has so many members of the quorum that its loss takes the majority, and the witness answers. QuorumSound: the quorum's members answer, have space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: this city's fence is sound. FreezeCovered: members of this city that freeze are ended before another may be promoted, even when the operator is dead. PromotionCovered: so are promotions that are under way when this city loses primacy. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. DiscardPending, while a rewind or a deletion of data waits. NamesPublished, while spec.publicNames asks for any: what this city is to publish stands in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
         List<Condition> conditions) {
 
     /** For whom commits wait. */

@@ -1,6 +1,7 @@
 package dev.siaga.cli.doctor;
 
 import dev.siaga.cli.doctor.Facts.GuardPart;
+import dev.siaga.rules.failover.model.Estate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,6 +57,7 @@ public final class Doctor {
                                         skew -> clocks(skew, facts.timing().margin())),
                         facts.renewal().judged("quorum's latency", renewal -> renewal(renewal, facts)),
                         WayChecks.placeholders(facts.placeholders()),
+                        facts.ofTwoCities().map(Doctor::twoCities).stream().toList(),
                         facts.commits().judged(WayChecks.CHECK, commits -> WayChecks.ways(commits, facts)),
                         facts.loadBalancer()
                                 .judged(
@@ -143,6 +145,9 @@ public final class Doctor {
                 .filter(scaled -> scaled.reason().equals("OwnedByKeda"))
                 .isPresent()) {
             asked.put("ServicesScaled", "scaling");
+        }
+        if (facts.conditions().containsKey("QuorumSpread")) {
+            asked.put("QuorumSpread", "quorum's places");
         }
         if (facts.conditions().containsKey("DnsHealthy")) {
             asked.put("DnsHealthy", "DNS");
@@ -240,6 +245,25 @@ public final class Doctor {
                         "see what the doctor finds in the other cities, and kubectl siaga explain"))
                 .orElseGet(() ->
                         Finding.good("succession", "another city would take over if the primary city were lost now")));
+    }
+
+    /** No choice is wrong, but each gives something up. */
+    private static Finding twoCities(Estate.Commits commits) {
+        String check = "two cities";
+        return switch (commits) {
+            case ALONE ->
+                Finding.good(check, "writes go on if either city is lost, and a failover may lose the last ones");
+            case WAIT ->
+                Finding.advice(
+                        check,
+                        "no acknowledged write is lost, but if either city is lost, commits wait until it is back",
+                        "if writes must go on with one city, set onReplicasLost: Degrade");
+            case WAIT_OR_DEGRADE ->
+                Finding.advice(
+                        check,
+                        "if either city is lost, commits go on after 10 s, and only one city has them until the other has caught up",
+                        "if every commit must be in two cities, set onReplicasLost: Wait");
+        };
     }
 
     private static List<Finding> clocks(Duration skew, Duration margin) {

@@ -1,5 +1,6 @@
 package dev.siaga.cli.doctor;
 
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.function.UnaryOperator;
  * each is for. {@code conditions} are those of the policy and of the own city's CityCluster, by their types; {@code systems} PostgreSQL's system identifiers
  * by city, as far as they are known. {@code succession} is
  * who would come after the present primary. {@code unlabelled}: the command for each Secret that doesn't say yet what it is for. {@code renewal} is how long the operator takes to turn an answer of the quorum into a permit.
- * {@code hindered}: by a Service's name, why Siaga can't lead its clients.
+ * {@code hindered}: by a Service's name, why Siaga can't lead its clients. {@code ofTwoCities}: for whom commits wait, if the estate has two cities.
  */
 public record Facts(
         String city,
@@ -41,7 +42,8 @@ public record Facts(
         Known<Renewal> renewal,
         Known<Commits> commits,
         Known<Optional<LoadBalancer>> loadBalancer,
-        List<String> placeholders) {
+        List<String> placeholders,
+        Optional<Estate.Commits> ofTwoCities) {
 
     /**
      * The operator that made the Patroni cluster.

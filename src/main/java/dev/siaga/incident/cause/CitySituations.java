@@ -32,6 +32,7 @@ final class CitySituations {
                                 : new Row.Over());
         s.cities().forEach(city -> rows.put(key(s, "city-down", city), down(s, city, most)));
         s.cities().forEach(city -> rows.put(key(s, "lag", city), behind(s, city)));
+        s.witness().ifPresent(witness -> rows.put(key(s, "witness-down", witness), witness(s, witness)));
     }
 
     private static Row several(Situations s, String what, Situation situation, List<City> down) {
@@ -66,7 +67,9 @@ final class CitySituations {
                         "city-down",
                         city,
                         "%s is down".formatted(city),
-                        "%s %s. %s goes on taking writes; one more city lost stops them"
+                        (s.cities().size() == 2
+                                        ? "%s %s. %s stays primary, and no city could take over from it. If replication is synchronous, onReplicasLost decides whether it takes writes"
+                                        : "%s %s. %s goes on taking writes; one more city lost stops them")
                                 .formatted(city, why.get(), s.primary()),
                         Situation.ONE_STANDBY_CITY_DOWN.severity(),
                         Optional.of(Situation.ONE_STANDBY_CITY_DOWN)),
@@ -94,6 +97,25 @@ final class CitySituations {
                         anotherInTime(s, city) ? Severity.SEV3 : Severity.SEV2,
                         Optional.empty()));
         };
+    }
+
+    /** One city that can't reach it is enough: that one loses the quorum if the other city is lost. */
+    private static Row witness(Situations s, City witness) {
+        List<City> cutOff = s.cities().stream()
+                .filter(s.beacons()::containsKey)
+                .filter(city -> s.beacons().get(city).standing().witnessDown())
+                .toList();
+        return cutOff.isEmpty()
+                ? new Row.Over()
+                : new Row.Seen(cause(
+                        s,
+                        "witness-down",
+                        witness,
+                        "The witness %s is down".formatted(witness),
+                        "It doesn't answer %s. %s goes on taking writes, but they stop if a city is lost too"
+                                .formatted(Situations.names(cutOff), s.primary()),
+                        Situation.ONE_STANDBY_CITY_DOWN.severity(),
+                        Optional.empty()));
     }
 
     private static boolean anotherInTime(Situations s, City late) {

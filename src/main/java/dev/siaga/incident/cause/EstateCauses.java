@@ -38,14 +38,18 @@ final class EstateCauses {
     }
 
     private static Cause silent(EstateKey estate, Snapshot seen, String why) {
-        int cities = seen.estate().cities().size();
+        int cities = seen.estate().votes();
         return cause(
                 estate,
                 seen,
                 quorumKey(estate, seen),
                 "The quorum of %s doesn't answer %s".formatted(estate.policy(), seen.self()),
-                "%s. Nobody is promoted from here, and a primary here stops accepting writes; whether another city does can't be seen from here. See that etcd runs in at least %d of the %d cities and that they reach this one: the estate goes on by itself when it answers again"
-                        .formatted(why, cities / 2 + 1, cities),
+                "%s. Nobody is promoted from here, and a primary here stops accepting writes; whether another city does can't be seen from here. See that etcd runs in at least %d of the %d %s and that they reach this one: the estate goes on by itself when it answers again"
+                        .formatted(
+                                why,
+                                cities / 2 + 1,
+                                cities,
+                                seen.estate().witness().isPresent() ? "places" : "cities"),
                 Severity.SEV1,
                 Optional.of(situation(seen)),
                 List.of(seen.self().name()));

@@ -34,7 +34,8 @@ record Situations(
         Map<City, CityTraffic> traffic,
         Map<City, CityFindings> findings,
         Map<City, Finding> replication,
-        Optional<PrimaryChange> lastMove) {
+        Optional<PrimaryChange> lastMove,
+        Optional<City> witness) {
     /** Within this time after a failover the loss of the city that was primary is told by the failover's own incident. */
     private static final Duration NEWS = Duration.ofHours(1);
 
@@ -85,7 +86,8 @@ record Situations(
                 estate.reading().traffic(),
                 findings,
                 replication,
-                estate.reading().moves().stream().findFirst());
+                estate.reading().moves().stream().findFirst(),
+                seen.estate().witness());
     }
 
     /** By the key of its cause. */

@@ -25,7 +25,8 @@ public record EstateLine(
         List<CityLine> cities,
         List<BudgetLine> budgets,
         List<IncidentLine> incidents,
-        List<MoveLine> moves) {
+        List<MoveLine> moves,
+        Optional<String> witness) {
     private static final int WRITES_STOPPED = 1;
 
     /**

@@ -91,7 +91,8 @@ abstract class ExaminedCity {
                 renewal,
                 Known.seen(commits),
                 Known.seen(loadBalancer),
-                placeholders);
+                placeholders,
+                Optional.empty());
     }
 
     static Facts.Commits commits(String... silent) {

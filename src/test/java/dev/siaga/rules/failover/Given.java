@@ -64,6 +64,7 @@ public final class Given {
     private Optional<LastPrimary> lastPrimary = Optional.empty();
     private Optional<String> slot = Optional.empty();
     private boolean paused;
+    private boolean witness;
     private boolean dryRun;
     private Duration startingFor = Duration.ZERO;
     private boolean alwaysWaitForFence;
@@ -85,6 +86,12 @@ public final class Given {
     private Optional<String> silence = Optional.empty();
     private long highestEpoch = 1;
     private Optional<City> lastHolder = Optional.of(JAKARTA);
+
+    /** Surabaya is only the witness. */
+    public Given withWitness() {
+        witness = true;
+        return without(SURABAYA);
+    }
 
     private Given(City self) {
         this.self = self;
@@ -335,7 +342,7 @@ public final class Given {
         Map<City, Estate.Upstream> upstreams = new HashMap<>();
         CITIES.forEach(c -> upstreams.put(c, upstream(c)));
         Estate estate = new Estate(
-                CITIES,
+                witness ? List.of(JAKARTA, BANDUNG) : CITIES,
                 preferred,
                 TIMING,
                 recoveryPointBytes,
@@ -350,7 +357,8 @@ public final class Given {
                 Estate.Commits.ALONE,
                 alwaysWaitForFence,
                 DiscardPolicy.KEEP,
-                PatroniTraits.TRAITS);
+                PatroniTraits.TRAITS,
+                Optional.of(SURABAYA).filter(_ -> witness));
         Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1), false))
                 .orElseGet(() -> new Quorum.Reachable(
                         holder,

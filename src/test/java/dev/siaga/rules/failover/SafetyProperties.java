@@ -272,7 +272,8 @@ class SafetyProperties {
                 Estate.Commits.ALONE,
                 false,
                 DiscardPolicy.KEEP,
-                PatroniTraits.TRAITS);
+                PatroniTraits.TRAITS,
+                Optional.empty());
         return new Snapshot(
                 self,
                 estate,

@@ -162,7 +162,8 @@ class BoardTest {
                 List.of(city),
                 List.of(),
                 severities.stream().map(BoardTest::incident).toList(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private static IncidentLine incident(String severity) {

@@ -24,7 +24,8 @@ class EstateLineTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
 
         assertEquals(id, line.id());
     }

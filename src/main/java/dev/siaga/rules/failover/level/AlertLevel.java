@@ -13,6 +13,7 @@ import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SiagaLevel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * How ready the estate is for the next fault, as the readiness levels of Indonesian disaster services name it. Siaga 1: writes are stopped
@@ -87,6 +88,15 @@ public record AlertLevel(SiagaLevel level, List<String> reasons) {
                 .flatMap(last -> last.syncStandbys().notWaiting())
                 .filter(_ -> s.estate().commits().synchronous())
                 .ifPresent(_ -> two.add("commits don't wait for other cities: a failover may lose the last writes"));
+        s.estate()
+                .witness()
+                .filter(_ -> !s.citiesWithoutWitness(q).isEmpty())
+                .ifPresent(witness -> two.add("the witness %s doesn't answer %s"
+                        .formatted(
+                                witness,
+                                s.citiesWithoutWitness(q).stream()
+                                        .map(City::name)
+                                        .collect(Collectors.joining(" and ")))));
         succession(s, q, two, three);
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One FailoverPolicy with its CityClusters, parsed: an odd number of cities from three on, in policy order. {@code upstreams} says where
+ * One FailoverPolicy with its CityClusters, parsed: its cities in policy order, and a witness if their number is even. {@code upstreams} says where
  * each city is streamed from. {@code recoveryPointBytes} bounds the loss in bytes of log, beside the recovery point in time.
  * {@code nearest} are the cities to which this city's users, and primacy when its services are down, go first.
  * {@code alwaysWaitForFence}: a synchronous failover waits for the fence too.
@@ -29,7 +29,8 @@ public record Estate(
         Commits commits,
         boolean alwaysWaitForFence,
         DiscardPolicy discard,
-        EngineTraits engine) {
+        EngineTraits engine,
+        Optional<City> witness) {
 
     /** For whom a commit waits before it is acknowledged. */
     public enum Commits {
@@ -90,5 +91,10 @@ public record Estate(
 
     public List<City> others(City city) {
         return cities.stream().filter(other -> !other.equals(city)).toList();
+    }
+
+    /** How many places have a member of the quorum. */
+    public int votes() {
+        return cities.size() + (witness.isPresent() ? 1 : 0);
     }
 }

@@ -92,7 +92,8 @@ public record Heartbeat(
             Services services,
             List<String> degraded,
             boolean failedAsPrimary,
-            boolean unsteady) {
+            boolean unsteady,
+            boolean witnessDown) {
         /** Nothing is known to be wrong. */
         public static final Standing SOUND = new Standing(Optional.empty(), List.of());
 
@@ -104,7 +105,7 @@ public record Heartbeat(
 
         /** Of a city that has not failed to become primary, nor to stream. */
         public Standing(Optional<String> crowded, Services services, List<String> degraded) {
-            this(crowded, services, degraded, false, false);
+            this(crowded, services, degraded, false, false, false);
         }
 
         /** Of a city whose services nobody knows. */
@@ -114,12 +115,17 @@ public record Heartbeat(
 
         /** The same, of a city that has balked or not. */
         public Standing failedAsPrimary(boolean has) {
-            return new Standing(crowded, services, degraded, has, unsteady);
+            return new Standing(crowded, services, degraded, has, unsteady, witnessDown);
         }
 
         /** The same, of a city whose stream is unsteady or not. */
         public Standing unsteady(boolean is) {
-            return new Standing(crowded, services, degraded, failedAsPrimary, is);
+            return new Standing(crowded, services, degraded, failedAsPrimary, is, witnessDown);
+        }
+
+        /** The same, of a city that can't reach the witness, or can. */
+        public Standing witnessDown(boolean is) {
+            return new Standing(crowded, services, degraded, failedAsPrimary, unsteady, is);
         }
 
         public boolean servicesDown() {

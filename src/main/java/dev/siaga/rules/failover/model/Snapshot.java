@@ -161,6 +161,14 @@ public record Snapshot(
         return estate.others(self).stream();
     }
 
+    /** The cities that report that they can't reach the witness, in the policy's order. */
+    public List<City> citiesWithoutWitness(Quorum.Reachable q) {
+        return estate.cities().stream()
+                .filter(q.heartbeats()::containsKey)
+                .filter(city -> q.heartbeats().get(city).standing().witnessDown())
+                .toList();
+    }
+
     public String engineName() {
         return estate.engine().name();
     }

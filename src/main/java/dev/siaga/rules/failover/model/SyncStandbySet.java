@@ -36,9 +36,12 @@ public record SyncStandbySet(
         return new SyncStandbySet(waits, Map.of(city, Set.of(member)), 0, false);
     }
 
-    /** How many other cities must have a commit: with the primary's a majority of all. */
+    /**
+     * How many other cities must have a commit. The quorum survives the loss of this many cities, so one more copy than that
+     * must exist. A witness has a vote but no copy.
+     */
     public static int needed(int cities) {
-        return (cities - 1) / 2;
+        return cities / 2;
     }
 
     /**

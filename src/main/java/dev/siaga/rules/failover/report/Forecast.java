@@ -2,6 +2,7 @@ package dev.siaga.rules.failover.report;
 
 import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Observation;
@@ -9,6 +10,7 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.Streams;
 import dev.siaga.rules.failover.model.SyncStandbySet;
 import dev.siaga.rules.failover.sync.IncompleteSyncQuorum;
 import dev.siaga.rules.failover.sync.SyncFailover;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What would be decided if a city were lost this moment, by the same decider on the same snapshot with that city taken out of it. The fence is
@@ -33,11 +36,12 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
     /** By then every fence is certain and every right of way is over. */
     private static final Duration LATER = Duration.ofDays(1);
 
-    /** One for each city, in policy order; empty while the quorum can't be asked or nobody has held primacy yet. */
+    /** One for each city in policy order, and one for the witness; empty while the quorum can't be asked or nobody has held primacy yet. */
     public static List<Forecast> of(Snapshot s) {
         return s.quorum() instanceof Quorum.Reachable q
                 ? q.epochForReports().stream()
-                        .flatMap(last -> s.estate().cities().stream().map(lost -> without(lost, s, q, last)))
+                        .flatMap(last -> Stream.concat(s.estate().cities().stream(), s.estate().witness().stream())
+                                .map(lost -> without(lost, s, q, last)))
                         .toList()
                 : List.of();
     }
@@ -46,23 +50,32 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
         Map<City, Heartbeat> living = new HashMap<>(q.heartbeats());
         living.remove(lost);
         living.keySet().retainAll(s.estate().cities());
-        if (living.size() <= s.estate().cities().size() / 2) {
+        boolean witnessVotes =
+                s.estate().witness().filter(witness -> !witness.equals(lost)).isPresent()
+                        && s.citiesWithoutWitness(q).stream().noneMatch(living::containsKey);
+        int votes = living.size() + (witnessVotes ? 1 : 0);
+        if (votes <= s.estate().votes() / 2) {
             return new Forecast(
                     lost,
                     Optional.empty(),
                     Duration.ZERO,
                     Reason.QUORUM_UNREACHABLE,
-                    "%d of %d cities would be heard of: without a majority of the quorum nobody writes and nobody is promoted"
-                            .formatted(living.size(), s.estate().cities().size()));
+                    "%d of %d %s would be heard of: without a majority of the quorum nobody writes and nobody is promoted"
+                            .formatted(
+                                    votes,
+                                    s.estate().votes(),
+                                    s.estate().witness().isPresent() ? "places" : "cities"));
         }
         Optional<City> holder = q.holder().map(Quorum.Holder::city);
         if (holder.filter(h -> !h.equals(lost)).isPresent()) {
-            return new Forecast(
-                    lost,
-                    holder,
-                    Duration.ZERO,
-                    Reason.SERVING,
-                    holder.get() + " stays primary: a city that only stands by is missed by nobody who writes");
+            String why = s.estate().cities().contains(lost)
+                    ? "a city that only stands by is missed by nobody who writes"
+                    : "the cities are a majority without the witness";
+            return withTooFewStandbys(
+                    s,
+                    living,
+                    new Forecast(lost, holder, Duration.ZERO, Reason.SERVING, holder.get() + " stays primary: " + why),
+                    holder.get() + " stays primary");
         }
         Set<City> answering = living.values().stream()
                 .filter(Heartbeat::showsLog)
@@ -90,7 +103,33 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
                         within,
                         decisions.get(next).reason(),
                         next + " takes over: " + decisions.get(next).message()))
+                .map(usual ->
+                        withTooFewStandbys(s, living, usual, usual.successor().orElseThrow() + " takes over"))
                 .orElseGet(() -> nobody(lost, s, decisions));
+    }
+
+    /** An even number of cities can keep the quorum and still have too few left to receive each commit. */
+    private static Forecast withTooFewStandbys(
+            Snapshot s, Map<City, Heartbeat> living, Forecast usual, String primary) {
+        if (!s.estate().commits().synchronous()
+                || living.size() > SyncStandbySet.needed(s.estate().cities().size())) {
+            return usual;
+        }
+        return s.estate().commits() == Estate.Commits.WAIT
+                ? new Forecast(
+                        usual.lost(),
+                        usual.successor(),
+                        usual.within(),
+                        Reason.COMMITS_AWAITED,
+                        "%s, but its commits wait until %s is back, because onReplicasLost is Wait"
+                                .formatted(primary, usual.lost()))
+                : new Forecast(
+                        usual.lost(),
+                        usual.successor(),
+                        usual.within().plus(Streams.LATELY),
+                        usual.reason(),
+                        "%s, and after %d s its commits stop waiting, because onReplicasLost is Degrade"
+                                .formatted(primary, Streams.LATELY.toSeconds()));
     }
 
     /** So that a hold names only those that won't answer. */

@@ -82,9 +82,13 @@ public final class RemovedWal {
                                 && running.canLead());
     }
 
-    /** As many standby cities as a commit may wait for have all that this one has: so the primary may be lost too. */
+    /**
+     * As many standby cities as a commit waits for have all that this one has, so the primary may be lost too. With two
+     * cities only the primary has it. The gate for data checks that it runs, and keeps the old volumes.
+     */
     private static boolean othersHaveItAll(Snapshot s, Quorum.Reachable q, EpochRecord last) {
         Heartbeat own = q.heartbeats().get(s.self());
+        int cities = s.estate().cities().size();
         return own != null
                 && own.showsLog()
                 && s.otherCities()
@@ -95,7 +99,7 @@ public final class RemovedWal {
                                 .filter(b -> CandidateRanking.sameSystem(last, b))
                                 .filter(b -> LEAST_FIRST.compare(b, own) > 0)
                                 .count()
-                        >= SyncStandbySet.needed(s.estate().cities().size());
+                        >= Math.min(SyncStandbySet.needed(cities), cities - 2);
     }
 
     private static FailoverDecision reclone(Quorum.Holder h, Instant until) {

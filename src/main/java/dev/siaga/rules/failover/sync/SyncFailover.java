@@ -27,10 +27,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Who is primary next where commits wait for other cities. Those make the old primary harmless from their side: they stop receiving from it. A commit needs
- * k = (N - 1) / 2 of the N - 1 others; once k + 1 are sealed, fewer than k are left, so nothing more is acknowledged; and each acknowledged write is in one of the
- * k + 1. So the furthest of them has all, and nobody waits for the fence. Who still reaches the old primary's database doesn't seal: an operator that is upgraded, or
- * dies, moves nothing.
+ * The failover of a synchronous estate. Of N cities, a commit needs k = N / 2 others, rounded down. Once N - k of the N - 1
+ * others have stopped receiving, fewer than k are left, so nothing more is acknowledged; and each acknowledged commit is in
+ * one that has stopped. So the furthest of them has all, and nobody waits for the fence. A city that still reaches the
+ * old primary's database doesn't stop: an operator that is upgraded, or dies, moves nothing.
  */
 public final class SyncFailover {
 
