@@ -84,7 +84,7 @@ class WorkQueueTest {
         assertThrows(IllegalStateException.class, () -> queue.run(FAILOVER, failing));
         queue.submit(FAILOVER, this, "key", failing);
 
-        await().until(() -> {
+        await().dontCatchUncaughtExceptions().until(() -> {
             queue.submitIfIdle(FAILOVER, this, "key", () -> done.add("next"));
             return done.contains("next");
         });

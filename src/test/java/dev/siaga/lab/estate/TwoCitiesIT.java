@@ -67,7 +67,7 @@ class TwoCitiesIT extends FaultScenario {
 
     @Test
     @Order(5)
-    @Fault("two-cities-synchronous-witness-and-links")
+    @Fault("two-cities-synchronous-links")
     void neither_the_witness_nor_a_link_moves_a_synchronous_primary() throws SQLException {
         synchronous("Degrade");
 
