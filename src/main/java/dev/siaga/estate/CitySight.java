@@ -208,7 +208,9 @@ public final class CitySight {
 
     public boolean lookDue(Duration usually) {
         every = usually;
-        Duration apart = presses() ? Duration.ZERO : usually;
+        // Patroni may repeat a failed start every second. Polls at that same rate could see only the starts.
+        Duration unhurried = starts.hasFailingMember() ? usually.dividedBy(2) : usually;
+        Duration apart = presses() ? Duration.ZERO : unhurried;
         return since(Math.max(lookedAt, restedAt)).compareTo(apart) >= 0;
     }
 

@@ -74,6 +74,11 @@ public final class StartSight {
         }
     }
 
+    /** Whether a member hasn't run since a start of it failed, and wasn't cloned for that. */
+    synchronized boolean hasFailingMember() {
+        return !cloned.containsAll(failingSince.keySet());
+    }
+
     /** Once in an epoch is enough: if a new clone doesn't start either, its data isn't the cause. */
     public synchronized void cloned(String member) {
         cloned.add(member);

@@ -87,6 +87,15 @@ class TwoCitiesTest {
                         .orElseThrow());
     }
 
+    /** Patroni starts the member once a second, and each poll came just after a start. */
+    @Test
+    void a_member_that_fails_at_the_rate_of_the_polls_is_cloned_again() {
+        History.Result result =
+                History.play(10546, 2, Estate.Commits.ALONE, Mutant.NONE, List.of(Fault.values()), _ -> {});
+
+        assertEquals(Optional.empty(), result.broken());
+    }
+
     private static SimEstate degradeAndLosePrimary(Mutant mutant, int secondsWithoutReplication) {
         SimEstate estate = settled(Estate.Commits.WAIT_OR_DEGRADE, mutant);
         SimCity old = estate.witness.accepting().getFirst().city;
