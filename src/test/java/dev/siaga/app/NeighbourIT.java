@@ -194,8 +194,14 @@ class NeighbourIT {
                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader}
                 subjects: [{kind: ServiceAccount, name: reader}]
                 """.formatted(estate.namespace()));
+        estate.apply("orders", "jakarta", "bandung", "surabaya");
+        // Two tokens, because the operator remembers one that it has checked.
+        String known = OperatorCity.running().city().serviceAccountToken(estate.namespace(), "reader");
         String token = OperatorCity.running().city().serviceAccountToken(estate.namespace(), "reader");
         try (var http = HttpClient.newHttpClient()) {
+            soon().until(() -> http.send(asked(known, "192.0.2.8"), HttpResponse.BodyHandlers.ofString())
+                    .body()
+                    .contains(estate.namespace()));
             var junk = IntStream.range(0, 100)
                     .mapToObj(each -> http.sendAsync(asked("junk-" + each, "192.0.2.9"), discarding()))
                     .toList();

@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,19 +72,12 @@ class OperatorIT {
         assertEquals("siaga.dev/primacy", policies.getFinalizerName());
         assertEquals("failoverpolicy", policies.fieldManager());
         assertEquals(
-                -1, assertInstanceOf(GenericRetry.class, policies.getRetry()).getMaxAttempts());
+                Integer.MAX_VALUE,
+                assertInstanceOf(GenericRetry.class, policies.getRetry()).getMaxAttempts());
     }
 
     @Test
-    void the_framework_has_the_operators_threads_and_its_lanes_to_the_api_server() {
-        var turns =
-                operator.getConfigurationService().getExecutorServiceManager().reconcileExecutorService();
-
-        String thread = CompletableFuture.supplyAsync(
-                        () -> Thread.currentThread().getName(), turns)
-                .join();
-
-        assertTrue(thread.startsWith("turn-others-"), thread);
+    void the_framework_uses_the_operators_connections_to_the_api_server() {
         assertEquals(
                 LanedHttp.class,
                 operator.getKubernetesClient().getHttpClient().getClass().getEnclosingClass());

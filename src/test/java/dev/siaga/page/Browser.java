@@ -74,6 +74,7 @@ public final class Browser implements AutoCloseable {
 
     void forget() {
         driver.manage().deleteAllCookies();
+        driver.manage().logs().get(LogType.BROWSER); // Reading empties it of what earlier tests caused.
     }
 
     void type(String id, String text) {
