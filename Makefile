@@ -137,7 +137,7 @@ SCRIPTS = $(shell git grep -lE '^\#!.*/(env )?(ba)?sh' -- . ':!*.java' ':!*.md')
 
 .PHONY: scripts
 scripts: ## Judge the shell scripts with shellcheck, and the typed guards with mypy
-	@mypy --strict --no-error-summary --cache-dir target/mypy config/guards/keep-wal.py config/guards/lost-transactions.py tools/nodes/images tools/nodes/*.py
+	@mypy --strict --no-error-summary --cache-dir target/mypy config/guards/keep-wal.py config/guards/lost-transactions.py tools/nodes/images tools/nodes/*.py src/test/resources/lab/cloudnativepg/sidecar.py
 	@shellcheck $(SCRIPTS) && echo "scripts are sound"
 
 ##@ Test
@@ -175,7 +175,7 @@ LABS ?= 1
 test-all: preflight image-bases target/test.classpath ## All of `make test`, and the long fault scenarios: switchovers, partitions, step-downs, quorum faults (LABS= at once; docs/testing.md)
 	@case "$(LABS)" in [1-9]) ;; *) echo "LABS is how many labs run at once: give a number from 1 to 9" >&2; exit 1 ;; esac
 	@tools/earlier-release $(EARLIER) >/dev/null
-	$(call run-tests, -DexcludedGroups=none -Dlabs=$(LABS), WHOLE=whole, tracing percona-operator)
+	$(call run-tests, -DexcludedGroups=none -Dlabs=$(LABS), WHOLE=whole, tracing percona-operator cloudnativepg)
 
 NATIVE_UNIT = UnansweredTest,SloImportTest
 NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentRestartIT,UnfinishedStartIT,FailoverIT,NoMoveIT

@@ -51,6 +51,12 @@ facts: jdk target/test.classpath target/quarkus-app/quarkus-run.jar ## What Siag
 	@PATRONI= $(call PATRONI_FACTS,4.1)
 	@PATRONI=$(OLDER_PATRONI) $(call PATRONI_FACTS,4.0)
 
+.PHONY: facts-cloudnativepg
+facts-cloudnativepg: jdk target/test.classpath ## Which means stop a primary of CloudNativePG when a permit ends, tried with the real operator
+	@tools/install cloudnativepg >/dev/null
+	@$(MVN) -q test-compile
+	@$(IN_SANDBOX) dev.siaga.lab.FactsMain cloudnativepg dev.siaga.lab.cloudnativepg.CloudNativePgFactsIT
+
 .PHONY: demo-incident
 demo-incident: preflight image-base target/test.classpath ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)
 	@tools/install >/dev/null

@@ -129,4 +129,15 @@ def percona() -> list[Image]:
     ]
 
 
-OPTIONAL = {"monitoring": monitoring, "zalando": zalando, "percona": percona}
+def cloudnativepg() -> list[Image]:
+    """The operator is also the instance manager: it copies itself into each database Pod."""
+    manager = "operator/manager_" + ARCHITECTURE
+    return [
+        Image(["ghcr.io/cloudnative-pg/cloudnative-pg:1.31.0"],
+              [DEBIAN, Layer(files={"/" + manager: tool("CLOUDNATIVEPG") / "manager"}, links={"/manager": manager})], ["/manager"], user="65532"),
+        # The operator reads PostgreSQL's version from the tag.
+        Image(["lab.invalid/postgresql:" + os.environ["SIAGA_POSTGRES_VERSION"]], [*postgresql(), accounts(26)], user="26", env=database_env()),
+    ]
+
+
+OPTIONAL = {"monitoring": monitoring, "zalando": zalando, "percona": percona, "cloudnativepg": cloudnativepg}

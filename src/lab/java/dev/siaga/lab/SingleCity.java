@@ -121,6 +121,15 @@ public final class SingleCity implements AutoCloseable {
         processes.signal("kube-apiserver", Signal.CONT);
     }
 
+    public void killApi() {
+        processes.signal(ControlPlane.API_SERVER, Signal.KILL);
+    }
+
+    public void startApi() {
+        processes.start(ControlPlane.API_SERVER);
+        controlPlane.awaitReady(client);
+    }
+
     /** No member of the quorum answers for so long. */
     public void freezeQuorum(Duration time) throws InterruptedException {
         quorumMembers().forEach(member -> member.signal(Quorum.MEMBER, Signal.STOP));
@@ -143,6 +152,10 @@ public final class SingleCity implements AutoCloseable {
     /** Freezes the processes of one program in a Pod while the others run on. */
     public void stopProgram(String namespace, String pod, String program) {
         nodes.orElseThrow().pods().signal(namespace, pod, Signal.STOP, Optional.of(program));
+    }
+
+    public void continueProgram(String namespace, String pod, String program) {
+        nodes.orElseThrow().pods().signal(namespace, pod, Signal.CONT, Optional.of(program));
     }
 
     /** One file per process and container. */

@@ -38,12 +38,21 @@ public final class LabImages {
         return store(maker, Map.of());
     }
 
+    /** The same for a set of tools/nodes/catalog.py that has the name of its argument of tools/install. */
+    public static Path withoutSiaga(String tool) {
+        return store(List.of(tool), tool, Map.of());
+    }
+
     private static Path store(Maker maker, Map<String, Path> archives) {
+        return store(maker.tools(), maker.images(), archives);
+    }
+
+    private static Path store(List<String> tools, String images, Map<String, Path> archives) {
         var command = new ArrayList<>(List.of(
                 "env", "LAB_JDK=" + System.getProperty("java.home"), "LAB_CLASSPATH=" + JavaProgram.classPath()));
-        Tools.variables(maker.tools()).forEach((name, value) -> command.add(name + "=" + value));
-        command.addAll(List.of(
-                Tools.repository().resolve("tools/nodes/images").toString(), "build", "--with=" + maker.images()));
+        Tools.variables(tools).forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(
+                List.of(Tools.repository().resolve("tools/nodes/images").toString(), "build", "--with=" + images));
         archives.forEach((name, file) -> command.addAll(List.of("--archive", name, file.toString())));
         return Path.of(Command.run(command).lines().toList().getLast());
     }
