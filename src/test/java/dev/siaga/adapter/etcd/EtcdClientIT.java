@@ -202,6 +202,9 @@ class EtcdClientIT {
     @Test
     void aStalledMemberCostsOneAttemptAndIsThenAvoided() {
         ThreeMembers.running().pause(0);
+        // The stalled member may have been the leader, and an election can take several rounds.
+        awaitAnswerOf(1);
+        awaitAnswerOf(2);
         long start = System.nanoTime();
 
         awaitRange(client);
