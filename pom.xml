@@ -240,6 +240,11 @@
         <includes><include>primacy.yaml</include></includes>
         <targetPath>admission</targetPath>
       </resource>
+      <resource>
+        <directory>config/components/cloudnativepg</directory>
+        <includes><include>admission.yaml</include><include>rbac.yaml</include></includes>
+        <targetPath>cloudnativepg</targetPath>
+      </resource>
       <!-- kubectl siaga init installs the guards, and doctor compares them. -->
       <resource>
         <directory>config/guards</directory>

@@ -411,6 +411,21 @@ spec:
                   rule: "!has(self.latencyBound) || (self.latencyBound.endsWith('d')\
                     \ ? timestamp(int(self.latencyBound.replace('d', '')) * 86400)\
                     \ - timestamp(0) : duration(self.latencyBound)) > duration('0s')"
+              cloudNativePG:
+                description: "The city's Cluster of CloudNativePG. Set this or patroni,\
+                  \ the same in every city."
+                properties:
+                  cluster:
+                    description: "Name of the Cluster in the same namespace. Synchronous\
+                      \ replication needs another name in each city. Fixed while the\
+                      \ estate is guarded."
+                    maxLength: 50
+                    minLength: 1
+                    pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                required:
+                - "cluster"
+                type: "object"
               costs:
                 description: "How it is known what the city costs. Left out: nobody\
                   \ reckons it."
@@ -581,7 +596,7 @@ spec:
                 maxItems: 6
                 type: "array"
               patroni:
-                description: "The city's Patroni cluster."
+                description: "The city's Patroni cluster. Set this or cloudNativePG."
                 properties:
                   caSecret:
                     description: "Name of a Secret in the same namespace whose key\
@@ -1007,7 +1022,6 @@ spec:
                     \ write the port as streaming.port, it is the same for both"
                   rule: "!has(self.readHost) || self.readHost.matches('^([A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f.:]*)$')"
             required:
-            - "patroni"
             - "streaming"
             type: "object"
             x-kubernetes-validations:
@@ -1017,6 +1031,15 @@ spec:
             - message: "nearest names a city twice: list each city once, nearest first"
               rule: "!has(self.nearest) || self.nearest.all(c, self.nearest.exists_one(d,\
                 \ d == c))"
+            - message: "set exactly one of patroni and cloudNativePG: it says what\
+                \ runs the city's database"
+              rule: "has(self.patroni) != has(self.cloudNativePG)"
+            - message: "a city can't change between patroni and cloudNativePG: delete\
+                \ the FailoverPolicy and its CityClusters, and apply new ones"
+              rule: "has(self.patroni) == has(oldSelf.patroni)"
+            - message: "CloudNativePG keeps no replication slots between clusters:\
+                \ remove streaming.slot, and raise wal_keep_size or use a WAL archive"
+              rule: "!has(self.cloudNativePG) || !has(self.streaming.slot)"
           status:
             description: "What is known of the city: observed in the city itself,\
               \ read from its beacon elsewhere."

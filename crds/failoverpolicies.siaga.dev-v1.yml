@@ -71,6 +71,29 @@ spec:
                 maxItems: 7
                 minItems: 1
                 type: "array"
+              cloudNativePG:
+                description: "For cities that run CloudNativePG: the timing of their\
+                  \ fencing agents. It takes the place of patroni. Left out: a retryTimeout\
+                  \ of 5s."
+                properties:
+                  retryTimeout:
+                    description: "How long a primary goes on while its API server\
+                      \ doesn't answer: the agent's --retry-timeout. An asynchronous\
+                      \ failover waits that much longer. A city whose agents have\
+                      \ a longer one may not hold primacy."
+                    maxLength: 16
+                    minLength: 2
+                    pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
+                    type: "string"
+                required:
+                - "retryTimeout"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "cloudNativePG.retryTimeout must be at least 3s: the agent\
+                    \ asks the API server once a second"
+                  rule: "(self.retryTimeout.endsWith('d') ? timestamp(int(self.retryTimeout.replace('d',\
+                    \ '')) * 86400) - timestamp(0) : duration(self.retryTimeout))\
+                    \ >= duration('3s')"
               coolDown:
                 default: "10m"
                 description: "How long after a change of holder no automatic failback\
@@ -504,14 +527,26 @@ spec:
                 \ must be at least lease.renewEvery + lease.margin + patroni.retryTimeout,\
                 \ so that a stall which Patroni rides out doesn't cost the city its\
                 \ primacy"
-              rule: "(self.lease.duration.endsWith('d') ? timestamp(int(self.lease.duration.replace('d',\
-                \ '')) * 86400) - timestamp(0) : duration(self.lease.duration)) >=\
-                \ (self.lease.renewEvery.endsWith('d') ? timestamp(int(self.lease.renewEvery.replace('d',\
-                \ '')) * 86400) - timestamp(0) : duration(self.lease.renewEvery))\
-                \ + (self.lease.margin.endsWith('d') ? timestamp(int(self.lease.margin.replace('d',\
-                \ '')) * 86400) - timestamp(0) : duration(self.lease.margin)) + (self.patroni.retryTimeout.endsWith('d')\
+              rule: "has(self.cloudNativePG) || (self.lease.duration.endsWith('d')\
+                \ ? timestamp(int(self.lease.duration.replace('d', '')) * 86400) -\
+                \ timestamp(0) : duration(self.lease.duration)) >= (self.lease.renewEvery.endsWith('d')\
+                \ ? timestamp(int(self.lease.renewEvery.replace('d', '')) * 86400)\
+                \ - timestamp(0) : duration(self.lease.renewEvery)) + (self.lease.margin.endsWith('d')\
+                \ ? timestamp(int(self.lease.margin.replace('d', '')) * 86400) - timestamp(0)\
+                \ : duration(self.lease.margin)) + (self.patroni.retryTimeout.endsWith('d')\
                 \ ? timestamp(int(self.patroni.retryTimeout.replace('d', '')) * 86400)\
                 \ - timestamp(0) : duration(self.patroni.retryTimeout))"
+            - message: "lease.duration must be at least lease.renewEvery + lease.margin\
+                \ + cloudNativePG.retryTimeout: raise it, or lower the others"
+              rule: "!has(self.cloudNativePG) || (self.lease.duration.endsWith('d')\
+                \ ? timestamp(int(self.lease.duration.replace('d', '')) * 86400) -\
+                \ timestamp(0) : duration(self.lease.duration)) >= (self.lease.renewEvery.endsWith('d')\
+                \ ? timestamp(int(self.lease.renewEvery.replace('d', '')) * 86400)\
+                \ - timestamp(0) : duration(self.lease.renewEvery)) + (self.lease.margin.endsWith('d')\
+                \ ? timestamp(int(self.lease.margin.replace('d', '')) * 86400) - timestamp(0)\
+                \ : duration(self.lease.margin)) + (self.cloudNativePG.retryTimeout.endsWith('d')\
+                \ ? timestamp(int(self.cloudNativePG.retryTimeout.replace('d', ''))\
+                \ * 86400) - timestamp(0) : duration(self.cloudNativePG.retryTimeout))"
             - message: "patroni.ttl must be at least patroni.loopWait + 2 * patroni.retryTimeout,\
                 \ as Patroni itself demands: raise ttl or lower the others"
               rule: "(self.patroni.ttl.endsWith('d') ? timestamp(int(self.patroni.ttl.replace('d',\

@@ -21,7 +21,7 @@ try: jdk target/test.classpath $(TRY) ## Try manifests in one city: FILE=my.yaml
 	@$(IN_SANDBOX) dev.siaga.lab.tryout.TryMain $(RUN) "$$FILE"
 
 .PHONY: demo
-demo: preflight image-base target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; CITIES=2: with a witness; MAKER=zalando or percona: databases that their operators make)
+demo: preflight image-base target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; CITIES=2: with a witness; MAKER=zalando, percona or cloudnativepg: databases that their operators make)
 	@case "$(CITIES)" in 2 | 3) ;; *) echo "CITIES must be 2 or 3 for the demo" >&2; exit 1 ;; esac
 	@tools/install $(MAKER:percona=percona-operator) >/dev/null
 	@$(MVN) -q package -DskipTests
@@ -32,7 +32,7 @@ fault: HEAP = 768m
 fault: jdk $(if $(NAME),preflight image-base) target/test.classpath ## One fault on three real cities, by itself: NAME=power-cut; without a name lists all
 	@$(MVN) -q $(if $(NAME),package -DskipTests,test-compile)
 	@$(JAVA_OF_TESTS) dev.siaga.lab.estate.FaultMain $(if $(NAME),find "$(NAME)")
-	$(if $(NAME),@tools/install $(if $(filter traced-%,$(NAME)),tracing) $(if $(filter zalando-%,$(NAME)),zalando) $(if $(filter percona-%,$(NAME)),percona-operator) >/dev/null)
+	$(if $(NAME),@tools/install $(if $(filter traced-%,$(NAME)),tracing) $(if $(filter zalando-%,$(NAME)),zalando) $(if $(filter percona-%,$(NAME)),percona-operator) $(if $(filter cloudnativepg-%,$(NAME)),cloudnativepg) >/dev/null)
 	$(if $(filter upgrade,$(NAME)),@tools/earlier-release $(EARLIER) >/dev/null)
 	$(if $(NAME),@$(IN_SANDBOX) dev.siaga.lab.estate.FaultMain play "$(NAME)")
 
@@ -108,9 +108,9 @@ FIRST ?= 1
 CITIES ?= 3
 THREADS ?= 2
 .PHONY: simulate
-simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=2 to 5 (SEEDS=1 tells one; MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
+simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=2 to 5 (SEEDS=1 tells one; ENGINE=cloudnativepg, MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
 	@$(MVN) -q test-compile
-	@$(JAVA_OF_HISTORIES) dev.siaga.simulation.SimulateMain $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)"
+	@$(JAVA_OF_HISTORIES) dev.siaga.simulation.SimulateMain $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)" "$(ENGINE)"
 
 MINUTES ?= 30
 SEED ?= 1

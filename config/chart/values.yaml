@@ -105,6 +105,10 @@ podAnnotations: {}
 # OTEL_EXPORTER_OTLP_ENDPOINT: "http://otel-collector.observability:4317" switches traces on (docs/tracing.md).
 settings: {}
 
+# The admission policy and the rights for cities that run CloudNativePG (docs/cloudnativepg.md).
+cloudNativePG:
+  enabled: false
+
 # A ServiceMonitor and a PrometheusRule, where the Prometheus Operator is.
 monitoring:
   enabled: false

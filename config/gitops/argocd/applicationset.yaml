@@ -55,3 +55,6 @@ spec:
         - group: postgres-operator.crunchydata.com
           kind: PostgresCluster
           jsonPointers: [/spec/standby, /spec/patroni/dynamicConfiguration/standby_cluster]
+        - group: postgresql.cnpg.io # where CloudNativePG runs the database
+          kind: Cluster
+          jsonPointers: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected]

@@ -46,7 +46,7 @@ class ArchitectureTest {
     }
 
     static List<String> adapters() {
-        return Stream.of("patroni", "etcd", "postgres", "prometheus", "notify", "tracing")
+        return Stream.of("patroni", "cloudnativepg", "etcd", "postgres", "prometheus", "notify", "tracing")
                 .filter(name -> exists("adapter." + name))
                 .toList();
     }
@@ -157,7 +157,9 @@ class ArchitectureTest {
             for (Path compiled : files.filter(Files::isRegularFile).toList()) {
                 String names =
                         Files.readString(compiled, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
-                assertFalse(names.contains("patroni"), () -> compiled + " names Patroni: ask EngineTraits instead");
+                assertFalse(
+                        names.contains("patroni") || names.contains("cloudnativepg"),
+                        () -> compiled + " names an engine: ask EngineTraits instead");
             }
         }
     }
@@ -229,7 +231,7 @@ class ArchitectureTest {
     void outputGoesThroughTheLog() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackage("dev.siaga.cli..")
+                .resideOutsideOfPackages("dev.siaga.cli..", "dev.siaga.agent..")
                 .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS));
     }
 

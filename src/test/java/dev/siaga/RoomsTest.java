@@ -30,7 +30,9 @@ class RoomsTest {
             entry("adapter", "rules"),
             entry("operator", "api adapter"),
             entry("estate", "rules api adapter operator"),
-            entry("engine", "rules adapter estate"),
+            entry("engine", "rules api adapter operator estate"),
+            entry("agent", "rules adapter operator"),
+            entry("cloudnativepg", "rules adapter operator estate engine city"),
             entry("city", "rules api adapter operator estate engine"),
             entry("patroni", "rules api adapter operator estate engine city quorum"),
             entry("quorum", "rules api adapter operator estate"),
@@ -42,8 +44,8 @@ class RoomsTest {
             entry("primacy", "rules api adapter operator estate engine city quorum fence incident traffic"),
             entry("citycluster", "rules api operator estate placement traffic"),
             entry("page", "rules api operator estate"),
-            entry("cli", "rules api adapter operator estate city patroni fence placement"),
-            entry("app", "rules adapter operator estate primacy cli")));
+            entry("cli", "rules api adapter operator estate city patroni cloudnativepg fence placement"),
+            entry("app", "rules adapter operator estate primacy cli agent")));
 
     @Test
     void each_room_uses_only_those_that_the_table_names() {

@@ -1,4 +1,4 @@
-# expect: spec.patroni: Required value
+# expect: set exactly one of patroni and cloudNativePG
 apiVersion: siaga.dev/v1alpha1
 kind: CityCluster
 metadata: {name: jakarta}

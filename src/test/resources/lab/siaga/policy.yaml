@@ -10,7 +10,7 @@ spec:
   onRpoBreach: Hold
   discard: {{discard}}
   lease: {duration: 8s, renewEvery: 2s, margin: 2s}
-  patroni: {ttl: 20s, loopWait: 2s, retryTimeout: 3s}
+  {{timing}}
   databaseDownAfter: 30s
   servicesDownAfter: 10s
   servicesBackAfter: 5s

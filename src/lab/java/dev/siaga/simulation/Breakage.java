@@ -199,6 +199,8 @@ final class Breakage {
                 estate.slowness = world.between(given / 2, given * 2);
                 yield Optional.of(world.chance(0.5) ? NOTHING : () -> estate.slowness = 0);
             }
+            case CLOUDNATIVEPG_OPERATOR_DOWN -> city.cloudNativePg.map(ClusterOperator::down);
+            case AGENT_CRASH -> member.agent.filter(_ -> kube.answersPatroni()).map(SimAgent::crash);
             case LOG_SPOILT -> spoilt(member);
             case BALANCER_LATE -> Optional.of(city.balancer.leadsTo(member));
             case REPLAY_HELD -> Optional.of(leads.heldBack(city));
@@ -224,7 +226,10 @@ final class Breakage {
                         || estate.witness.accepting().isEmpty());
         boolean moved = estate.witness.wins.values().stream()
                 .anyMatch(win -> win.epoch() > 1 && world.now() - win.at() < 30 * World.S);
-        if (awaited || !moved || member.database.state != State.RECOVERY) {
+        // CloudNativePG keeps a designated primary that doesn't start. That needs a human.
+        boolean designated =
+                member.city.cloudNativePg.filter(own -> own.involves(member)).isPresent();
+        if (awaited || designated || !moved || member.database.state != State.RECOVERY) {
             return Optional.empty();
         }
         member.database.spoilt = true;

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 final class Commits {
     private static final Pattern NAMES = Pattern.compile("ANY (\\d+) \\((.*)\\)");
 
+    private static final long POLL_TO_RECORD = World.S;
+
     private record Write(long lsn, int client) {}
 
     private final Postgres database;
@@ -31,6 +33,8 @@ final class Commits {
      * admits. So random faults leave that window out.
      */
     boolean released;
+
+    private long releasedAt = -POLL_TO_RECORD;
 
     Commits(Postgres database) {
         this.database = database;
@@ -50,12 +54,20 @@ final class Commits {
         }
     }
 
+    /** As {@code SHOW synchronous_standby_names} answers. */
+    String inEffect() {
+        return switchedOff && !database.member.estate.mutant.is(Mutant.CONFIGURATION_BELIEVED) ? "" : told.orElse("");
+    }
+
     /** Whether a commit is acknowledged by nobody else's receipt. */
     boolean alone() {
         return needed == 0 || switchedOff && released;
     }
 
     void written(long lsn, int client) {
+        if (released) {
+            release();
+        }
         if (alone()) {
             acknowledge(new Write(lsn, client));
         } else {
@@ -69,13 +81,25 @@ final class Commits {
         waiting.clear();
     }
 
-    void received() {
+    /** The first record that commits wait may come from a poll before they were switched off. That is the same window. */
+    private void release() {
         Witness witness = database.member.estate.witness;
-        released |= switchedOff
+        long now = database.member.estate.world.now();
+        if (!released
+                && switchedOff
                 && !witness.relied
                 && witness.holder()
                         .filter(h -> h.city().equals(database.member.city.city))
-                        .isPresent();
+                        .isPresent()) {
+            released = true;
+            releasedAt = now;
+        } else if (witness.relied && now - releasedAt < POLL_TO_RECORD) {
+            released = false;
+        }
+    }
+
+    void received() {
+        release();
         while (!waiting.isEmpty()
                 && database.accepting()
                 && (alone() || has(waiting.element().lsn()) >= needed)) {

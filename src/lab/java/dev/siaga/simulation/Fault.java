@@ -56,7 +56,9 @@ enum Fault {
     WAL_REMOVED,
     SLOW_REPLAY,
     OLDER_VOLUME,
-    SYNC_SWITCHED_OFF;
+    SYNC_SWITCHED_OFF,
+    CLOUDNATIVEPG_OPERATOR_DOWN,
+    AGENT_CRASH;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = upTo(UNDUE_PROMOTION);

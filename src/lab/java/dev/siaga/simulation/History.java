@@ -51,7 +51,13 @@ final class History {
             while (!faults.past() && world.failure().isEmpty()) {
                 world.run(world.now() + World.S);
             }
-            settle(estate, estate.scenario.patience(), "I6", faults.hits().containsKey(Fault.OLDER_VOLUME));
+            // CloudNativePG restarts each new primary, and fails over inside the city if that start is slow.
+            long restarts = estate.cloudNativePg() ? 4 * estate.slowness : 0;
+            settle(
+                    estate,
+                    estate.scenario.patience() + restarts,
+                    "I6",
+                    faults.hits().containsKey(Fault.OLDER_VOLUME));
         }
         return new Result(
                 seed,

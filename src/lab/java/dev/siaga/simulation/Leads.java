@@ -46,7 +46,7 @@ final class Leads {
     /** A long read query on every standby of a city; and in every second case its Patroni hands the lead to one of them. */
     Runnable heldBack(SimCity city) {
         city.members.forEach(m -> m.database.heldBack = true);
-        if (world.chance(0.5)) {
+        if (world.chance(0.5) && !estate.cloudNativePg()) {
             city.kube.write(
                     new SimKube.Lock("", World.BEGAN, 0), city.kube.lock().version());
             city.members.stream().filter(m -> m.database.state == State.PRIMARY).forEach(m -> m.database.stopCleanly());

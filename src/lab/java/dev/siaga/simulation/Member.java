@@ -31,7 +31,13 @@ final class Member {
     /** The name by which its sender knows it. */
     String streamsAs;
 
+    /** Null with another engine. */
     Patroni patroni;
+
+    Supervisor supervisor;
+    /** The sidecar of an instance of CloudNativePG. It outlives the database's container, but not the Pod. */
+    final Optional<SimAgent> agent;
+
     Process process;
     boolean powered = true;
     boolean stoppingStandby;
@@ -51,6 +57,7 @@ final class Member {
         this.streamsAs = name;
         this.address = "10." + city.index + ".0." + (number + 1);
         this.database = new Postgres(this);
+        this.agent = estate.cloudNativePg() ? Optional.of(new SimAgent(this)) : Optional.empty();
     }
 
     boolean up() {
@@ -80,7 +87,9 @@ final class Member {
         shown = null;
         process = new Process(estate.world, name);
         process.skew = skew;
-        patroni = new Patroni(this, process);
+        agent.ifPresent(SimAgent::start);
+        patroni = agent.isEmpty() ? new Patroni(this, process) : null;
+        supervisor = agent.isEmpty() ? patroni : new SimInstance(this, process);
     }
 
     /** The container ends with all that runs in it; the kubelet starts it again. */
@@ -101,6 +110,7 @@ final class Member {
         if (on) {
             start();
         } else {
+            agent.ifPresent(SimAgent::stop);
             kill();
         }
     }
@@ -109,6 +119,7 @@ final class Member {
     void nodeDown() {
         pod();
         node = false;
+        agent.ifPresent(SimAgent::stop);
         kill();
     }
 
@@ -133,6 +144,7 @@ final class Member {
     void replace() {
         vanished = false;
         pods++;
+        agent.ifPresent(SimAgent::stop);
         if (up) {
             kill();
         } else {
@@ -167,6 +179,7 @@ final class Member {
             estate.world.after(estate.world.between(World.S, 2 * World.S), () -> {
                 leaving = false;
                 pods++;
+                agent.ifPresent(SimAgent::stop);
                 kill();
             });
         }
@@ -176,6 +189,7 @@ final class Member {
         database.log = null;
         database.mixed = false;
         database.sent = null;
+        database.primaryData = false;
         kill();
     }
 
@@ -183,6 +197,7 @@ final class Member {
     Pod pod() {
         if (shown == null) {
             shown = up ? runningPod() : stoppedPod();
+            agent.ifPresent(sidecar -> sidecar.showIn(shown));
         }
         return shown;
     }
@@ -221,7 +236,9 @@ final class Member {
                 .withUid(name + pods)
                 .withLabels(LABELS)
                 .withAnnotations(
-                        up && patroni.saysPromoted && !estate.mutant.is(Mutant.PROMOTING_IS_REPLICA) ? PROMOTED : OTHER)
+                        up && patroni != null && patroni.saysPromoted && !estate.mutant.is(Mutant.PROMOTING_IS_REPLICA)
+                                ? PROMOTED
+                                : OTHER)
                 .withCreationTimestamp(started())
                 .endMetadata()
                 .withNewSpec()

@@ -104,6 +104,10 @@ enum Mutant {
     /** Data is rewound and deleted whatever the policy says, and without a copy. */
     NO_DISCARD_GATE,
 
+    /** No agent stops a primary of CloudNativePG: only its Lease is refused. */
+    NO_AGENT,
+    /** The agent goes by the API server's last verdict, however old that is. */
+    AGENT_WITHOUT_TIMEOUT,
     /** Commits stop waiting, and the quorum's record goes on saying that they wait. TwoCitiesTest shows it. */
     DEGRADE_UNRECORDED;
 

@@ -73,7 +73,11 @@ final class Operator {
                 patroni,
                 new CityApi(estate, city),
                 threads,
-                estate.parsed);
+                estate.parsed,
+                vanished -> city.cloudNativePg.map(_ -> ClusterPorts.engine(city, threads, vanished)));
+        if (estate.cloudNativePg()) {
+            process.every(World.S, replica::check);
+        }
 
         replica.recall(
                 city.kube.statusEpoch,

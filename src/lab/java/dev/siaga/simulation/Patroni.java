@@ -11,7 +11,7 @@ import java.util.Optional;
  * Patroni's loop, as far as a failover depends on it: it reads the cluster, renews or takes the lock, and makes its database what that and
  * the configuration say. Reads and renewals are tried again for {@code retry_timeout}; without an answer, or with a refusal, a primary stops.
  */
-final class Patroni {
+final class Patroni implements Supervisor {
     private final Member member;
     private final Process process;
     private final Postgres database;
@@ -53,7 +53,8 @@ final class Patroni {
     }
 
     /** The loop's sleep is over early: something changed. */
-    void wake() {
+    @Override
+    public void wake() {
         Process.Answer<Boolean> waits = sleeping;
         if (waits != null && !waits.given()) {
             world().after(world().between(5 * World.MS, 60 * World.MS), () -> waits.give(true));
@@ -61,7 +62,8 @@ final class Patroni {
     }
 
     /** For whom commits wait, as PostgreSQL reads it when it starts. */
-    Optional<String> awaited() {
+    @Override
+    public Optional<String> awaited() {
         return known.awaited();
     }
 
@@ -104,6 +106,11 @@ final class Patroni {
             }
             world().running.sleep(Math.min(50 * World.MS, Math.max(0, deadline - world().now())));
         }
+    }
+
+    @Override
+    public boolean leads() {
+        return holds;
     }
 
     boolean saysLeader() {

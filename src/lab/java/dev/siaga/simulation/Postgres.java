@@ -35,6 +35,10 @@ final class Postgres {
     boolean diskFull;
     boolean crashed;
     boolean startsAsPrimary;
+    /** Its data directory has no standby.signal. */
+    boolean primaryData;
+    /** The newest timeline whose history file it has fetched from a source that it can't follow. */
+    Timeline fetched;
     /** It was primary when it crashed, and the Patroni that saw it still runs: so it goes on where it was, without a new timeline. */
     boolean resumes;
     /** A clean shutdown has ended every session, and only sends what standbys lack. */
@@ -127,7 +131,7 @@ final class Postgres {
     void thaw() {
         if (frozen && state == State.STOPPING) {
             kill(); // the signal to end is the first thing it gets
-            member.patroni.wake();
+            member.supervisor.wake();
             return;
         }
         boolean before = accepting();
@@ -140,13 +144,16 @@ final class Postgres {
             resumes = state == State.PRIMARY || state == State.STARTING && startsAsPrimary;
             crashed = true;
             kill();
+            member.agent.ifPresent(_ -> member.supervisor.wake());
         }
     }
 
     void start(boolean asPrimary) {
         postmasters++;
         startsAsPrimary = asPrimary;
-        commits.await(member.patroni.awaited());
+        primaryData = asPrimary;
+        member.agent.ifPresent(SimAgent::notice);
+        commits.await(member.supervisor.awaited());
         become(State.STARTING);
         later(member.estate.slowness / 2 + world().between(150 * World.MS, 1500 * World.MS), () -> {
             // In a city without another member to clone, a human mends it.
@@ -162,7 +169,7 @@ final class Postgres {
             become(startsAsPrimary ? State.PRIMARY : State.RECOVERY);
             promotedAt = world().now() - World.S;
             noticedAt = world().now() + world().between(0, World.S);
-            later(noticedAt - world().now(), member.patroni::wake);
+            later(noticedAt - world().now(), member.supervisor::wake);
         });
     }
 
@@ -171,7 +178,7 @@ final class Postgres {
         if (!promoting) {
             promoting = true;
             askedAt = world().now();
-            PromotionHook.watch(this);
+            member.agent.ifPresentOrElse(SimAgent::notice, () -> PromotionHook.watch(this));
         }
     }
 
@@ -191,6 +198,7 @@ final class Postgres {
         log = new End(new Timeline(city.newestTimeline, from.timeline(), from.lsn()), from.lsn());
         sent = log;
         source = NOWHERE;
+        primaryData = true;
         member.estate.witness.promoted(member, from);
         if (mixed) {
             member.estate.witness.violated(
@@ -199,7 +207,7 @@ final class Postgres {
         become(State.PRIMARY);
         promotedAt = world().now();
         if (world().now() - askedAt < city.kube.config.loopWait().toNanos()) {
-            member.patroni.wake();
+            member.supervisor.wake();
         }
     }
 
@@ -227,7 +235,7 @@ final class Postgres {
             member.estate.replication.finish(this);
             lingers = world().now() + (world().chance(0.5) ? World.S : 0);
             stopped();
-            world().after(Math.max(0, lingers - world().now()), member.patroni::wake);
+            world().after(Math.max(0, lingers - world().now()), member.supervisor::wake);
         });
     }
 
@@ -241,7 +249,7 @@ final class Postgres {
 
     private void stopped() {
         become(State.DOWN);
-        member.patroni.wake();
+        member.supervisor.wake();
     }
 
     /** Something that takes a while and comes to nothing when the process has changed in the meantime. */

@@ -9,13 +9,19 @@ final class Replay {
     private Replay() {}
 
     static String command(long seed, int cities, Estate.Commits commits, Mutant mutant, List<Fault> kinds) {
-        return "make simulate SEEDS=1 FIRST=%d CITIES=%d COMMITS=%s%s%s"
+        return command(seed, cities, commits, SimEngine.PATRONI, mutant, kinds);
+    }
+
+    static String command(
+            long seed, int cities, Estate.Commits commits, SimEngine engine, Mutant mutant, List<Fault> kinds) {
+        return "make simulate SEEDS=1 FIRST=%d CITIES=%d COMMITS=%s%s%s%s"
                 .formatted(
                         seed,
                         cities,
                         commits,
+                        engine == SimEngine.PATRONI ? "" : " ENGINE=" + engine,
                         mutant == Mutant.NONE ? "" : " MUTANT=" + mutant,
-                        kinds.equals(List.of(Fault.values()))
+                        kinds.equals(engine.faults())
                                 ? ""
                                 : kinds.stream().map(Fault::name).collect(Collectors.joining(",", " FAULTS=", "")));
     }

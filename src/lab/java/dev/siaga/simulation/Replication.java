@@ -68,7 +68,7 @@ final class Replication {
                 if (member.database.state == State.PRIMARY) {
                     return Optional.of(member.database);
                 }
-                if (member.patroni.holds) {
+                if (member.supervisor.leads()) {
                     standbyLeader = member.database;
                 }
             }
@@ -84,6 +84,7 @@ final class Replication {
             empty.log = sender.sent;
             empty.mixed = sender.mixed;
             empty.spoilt = false;
+            empty.fetched = null;
             empty.dataSince = estate.world.now();
             empty.follow(source);
             empty.start(false);
@@ -127,7 +128,9 @@ final class Replication {
             }
             return;
         }
-        if (standby.source instanceof Source.Local || sender.state == State.PRIMARY) {
+        if (estate.cloudNativePg()) {
+            standby.fetched = sender.log.timeline(); // nobody rewinds a standby
+        } else if (standby.source instanceof Source.Local || sender.state == State.PRIMARY) {
             rewind(standby, sender); // against another city, Patroni asks for one that accepts writes
         }
     }

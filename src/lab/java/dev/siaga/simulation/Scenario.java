@@ -1,5 +1,6 @@
 package dev.siaga.simulation;
 
+import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.rules.failover.model.DiscardPolicy;
@@ -25,9 +26,16 @@ record Scenario(
         boolean operatorsOnly,
         Estate.Commits commits,
         boolean alwaysWaitForFence,
-        Discarding discarding) {
+        Discarding discarding,
+        SimEngine engine) {
+
     static Scenario of(
-            World world, int cities, Estate.Commits commits, boolean alwaysWaitForFence, Discarding discarding) {
+            World world,
+            int cities,
+            Estate.Commits commits,
+            boolean alwaysWaitForFence,
+            Discarding discarding,
+            SimEngine engine) {
         boolean small = world.chance(0.75);
         boolean watchdog = world.chance(0.1);
         boolean operatorsOnly = world.chance(0.06);
@@ -35,15 +43,40 @@ record Scenario(
                 cities,
                 world.chance(0.6) ? 2 : world.chance(0.5) ? 1 : 3,
                 world.chance(0.7) ? 1 : 2,
-                cities % 2 == 0 && world.chance(0.3)
-                        ? withLongRpo(wide(watchdog))
-                        : small ? lab(watchdog) : wide(watchdog),
+                of(
+                        engine,
+                        cities % 2 == 0 && world.chance(0.3)
+                                ? withLongRpo(wide(watchdog))
+                                : small ? lab(watchdog) : wide(watchdog)),
                 world.chance(0.6) ? Estate.OnRpoBreach.HOLD : Estate.OnRpoBreach.PROMOTE,
                 !operatorsOnly && world.chance(0.3) ? Estate.Failback.AUTOMATIC : Estate.Failback.MANUAL,
                 operatorsOnly,
                 commits,
                 alwaysWaitForFence,
-                discarding);
+                discarding,
+                engine);
+    }
+
+    /** The agents get the longest timeout that the lease allows, up to their default. */
+    private static Timing of(SimEngine engine, Timing t) {
+        if (engine == SimEngine.PATRONI) {
+            return t;
+        }
+        Duration most = t.permit().minus(t.renewEvery());
+        Duration retryTimeout = most.compareTo(CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT) < 0
+                ? most
+                : CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT;
+        return new Timing(
+                t.lease(),
+                t.renewEvery(),
+                t.margin(),
+                CloudNativePgTraits.timing(retryTimeout),
+                false,
+                t.stopMargin(),
+                t.databaseDownAfter(),
+                t.recoveryTime(),
+                t.recoveryPoint(),
+                t.coolDown());
     }
 
     /** The shortest times that Patroni allows, as in the lab. */
@@ -115,7 +148,7 @@ record Scenario(
                 commits,
                 alwaysWaitForFence,
                 new DiscardPolicy(discarding.mode(), Optional.empty()),
-                PatroniTraits.TRAITS,
+                engine == SimEngine.PATRONI ? PatroniTraits.TRAITS : CloudNativePgTraits.TRAITS,
                 Optional.of(new City("witness")).filter(_ -> cities % 2 == 0));
     }
 

@@ -18,6 +18,7 @@ final class SimCity {
     final String beaconKey;
     final SimKube kube;
     final CityStorage storage;
+    final Optional<ClusterOperator> cloudNativePg;
     final List<Member> members = new ArrayList<>();
     final List<Operator> operators = new ArrayList<>();
     final Balancer balancer = new Balancer(this);
@@ -44,9 +45,11 @@ final class SimCity {
                 config,
                 () -> members.forEach(m -> {
                     if (m.up()) {
-                        m.patroni.wake();
+                        m.supervisor.wake();
                     }
                 }));
+        this.kube.standbyHoldsLock = !estate.cloudNativePg();
+        this.cloudNativePg = estate.cloudNativePg() ? Optional.of(new ClusterOperator(this)) : Optional.empty();
         estate.world.after(estate.world.between(0, World.S), this::electReplica);
     }
 

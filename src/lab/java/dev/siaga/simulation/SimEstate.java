@@ -54,10 +54,15 @@ final class SimEstate {
     }
 
     SimEstate(long seed, int cityCount, Estate.Commits commits, Mutant mutant, Consumer<String> trace) {
+        this(seed, cityCount, commits, SimEngine.PATRONI, mutant, trace);
+    }
+
+    SimEstate(
+            long seed, int cityCount, Estate.Commits commits, SimEngine engine, Mutant mutant, Consumer<String> trace) {
         world = new World(seed, trace);
         this.mutant = mutant;
         busy = (seed & 4) != 0;
-        scenario = Scenario.of(world, cityCount, commits, (seed & 0x70) == 0x70, Discarding.of(seed));
+        scenario = Scenario.of(world, cityCount, commits, (seed & 0x70) == 0x70, Discarding.of(seed), engine);
         names = scenario.names();
         network = new Network(world, places());
         stopMargin = scenario.timing().stopMargin().toNanos();
@@ -96,6 +101,7 @@ final class SimEstate {
                 member.database.log = empty;
                 member.database.sent = empty;
                 member.database.dataSince = -3600 * World.S;
+                member.database.primaryData = i == first && m == 0;
                 city.members.add(member);
                 members.add(member);
             }
@@ -106,6 +112,7 @@ final class SimEstate {
             }
         }
         witness.began(empty.timeline());
+        cities.forEach(city -> city.cloudNativePg.ifPresent(ClusterOperator::start));
         members.forEach(m -> world.after(world.between(0, World.S), m::start));
     }
 
@@ -115,6 +122,10 @@ final class SimEstate {
         return world.chance(0.3)
                 ? world.between(-half, half)
                 : world.chance(0.3) ? (world.chance(0.5) ? half : -half) : 0;
+    }
+
+    boolean cloudNativePg() {
+        return scenario.engine() == SimEngine.CLOUDNATIVEPG;
     }
 
     Estate policyIn(SimCity city) {
@@ -192,7 +203,7 @@ final class SimEstate {
             if (!right) {
                 return Optional.of(city.name + " has the permit " + permit);
             }
-            if (city.members.stream().noneMatch(m -> m.patroni.holds)) {
+            if (city.members.stream().noneMatch(m -> m.supervisor.leads())) {
                 return Optional.of("nobody leads " + city.name);
             }
         }
@@ -204,7 +215,7 @@ final class SimEstate {
                         + database.source + (database.streaming ? "" : ", not streaming"));
             }
             if (member.city != primary.city
-                    && member.patroni.holds
+                    && member.supervisor.leads()
                     && !replication.receives(database, primary.database)) {
                 return Optional.of(member.name + " doesn't stream from the primary");
             }

@@ -42,6 +42,9 @@ final class SimKube {
     int patroniCuts;
     boolean answersLost;
     boolean bound;
+    /** A standby leader of Patroni has the lock. A designated primary of CloudNativePG has no Lease. */
+    boolean standbyHoldsLock;
+
     private boolean frozen;
     private final List<Runnable> held = new ArrayList<>();
     long statusEpoch;
@@ -194,7 +197,9 @@ final class SimKube {
 
     /** Patroni's own read, merge and write of the configuration. */
     Written configure(Config next) {
-        boolean undue = next.standby() ? !config.standby() && mayLeaveStandby() : !mayLeaveStandby();
+        boolean undue = next.standby()
+                ? !config.standby() && mayLeaveStandby()
+                : !mayLeaveStandby() && (standbyHoldsLock || config.standby());
         if (undue && !mutant.is(Mutant.NO_GUARD) && bound) {
             return Written.DENIED;
         }
@@ -203,7 +208,7 @@ final class SimKube {
         return Written.DONE;
     }
 
-    private boolean admits(Lock next) {
+    boolean admits(Lock next) {
         if (!bound || mutant.is(Mutant.NO_GUARD)) {
             return true;
         }
@@ -215,10 +220,15 @@ final class SimKube {
                                 || p.member()
                                         .filter(only -> !only.equals(next.leader()))
                                         .isEmpty());
-            case Permit.Standby ignored -> true;
+            case Permit.Standby ignored -> standbyHoldsLock;
             case Permit.Recloning ignored -> false;
             case Permit.Absent ignored -> false;
         };
+    }
+
+    /** Without a permit the API server refuses in words of its own, which an agent takes for no verdict. */
+    Optional<Boolean> verdict(Lock next) {
+        return Optional.of(admits(next)).filter(admitted -> admitted || !(judgedBy() instanceof Permit.Absent));
     }
 
     private boolean mayLeaveStandby() {

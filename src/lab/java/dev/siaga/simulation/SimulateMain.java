@@ -44,6 +44,7 @@ public final class SimulateMain {
     private long digest;
 
     private Optional<Estate.Commits> kind = Optional.empty();
+    private SimEngine engine = SimEngine.PATRONI;
     private Optional<History.Result> broken = Optional.empty();
     private final long began = System.nanoTime();
     private long reported = began;
@@ -63,13 +64,14 @@ public final class SimulateMain {
         int cities = Integer.parseInt(args[2]);
         int threads = Integer.parseInt(args[3]);
         Mutant mutant = Mutant.valueOf(argument(args, 4, "NONE"));
+        SimEngine engine = SimEngine.valueOf(argument(args, 7, "PATRONI").toUpperCase(java.util.Locale.ROOT));
         List<Fault> kinds = Stream.of(argument(args, 5, "").split(","))
                 .filter(kind -> !kind.isEmpty())
                 .map(Fault::valueOf)
                 .toList();
         java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.OFF);
-        SimulateMain all =
-                new SimulateMain(cities, mutant, kinds.isEmpty() ? List.of(Fault.values()) : kinds, first, count);
+        SimulateMain all = new SimulateMain(cities, mutant, kinds.isEmpty() ? engine.faults() : kinds, first, count);
+        all.engine = engine;
         all.kind = Optional.of(argument(args, 6, ""))
                 .filter(name -> !name.isEmpty())
                 .map(Estate.Commits::valueOf);
@@ -92,10 +94,14 @@ public final class SimulateMain {
     /** One history, told step by step. */
     private int replay() {
         Consumer<String> trace = System.out::println;
-        History.Result result = History.play(first, cities, commits(first), mutant, kinds, trace);
+        History.Result result = play(first, trace);
         took(result);
         result.broken().filter(b -> !(b instanceof Witness.Violation)).ifPresent(b -> b.printStackTrace(System.out));
         return report();
+    }
+
+    private History.Result play(long seed, Consumer<String> trace) {
+        return History.play(seed, new SimEstate(seed, cities, commits(seed), engine, mutant, trace), kinds);
     }
 
     private int run(int threads) throws InterruptedException {
@@ -115,7 +121,7 @@ public final class SimulateMain {
             if (seed >= first + count) {
                 return;
             }
-            took(History.play(seed, cities, commits(seed), mutant, kinds, null));
+            took(play(seed, null));
         }
     }
 
@@ -157,22 +163,24 @@ public final class SimulateMain {
     }
 
     private int report() {
-        for (Fault fault : Fault.values()) {
+        for (Fault fault : engine.faults()) {
             System.out.printf("  fault %-22s %d%n", fault, faults.getOrDefault(fault, 0L));
         }
         decisions.forEach((decision, seen) -> System.out.printf("  decision %-40s in %d histories%n", decision, seen));
         broken.ifPresent(result -> {
             System.out.printf("seed %d: %s%n", result.seed(), result.broken().get());
             System.out.printf(
-                    "replay: %s%n", Replay.command(result.seed(), cities, commits(result.seed()), mutant, kinds));
+                    "replay: %s%n",
+                    Replay.command(result.seed(), cities, commits(result.seed()), engine, mutant, kinds));
         });
         coverage();
         System.out.printf(
-                "RESULT name=simulate first=%d histories=%d cities=%d mutant=%s steps=%d seconds=%.1f cpu=%.1f per_cpu_second=%.0f"
+                "RESULT name=simulate first=%d histories=%d cities=%d engine=%s mutant=%s steps=%d seconds=%.1f cpu=%.1f per_cpu_second=%.0f"
                         + " simulated_hours=%.1f failovers=%d switchovers=%d writes=%d lost_within_rpo=%d faults=%d kinds=%d/%d decisions_digest=%016x broken=%d%s%n",
                 first,
                 histories,
                 cities,
+                engine,
                 mutant,
                 steps,
                 seconds(),
@@ -185,7 +193,7 @@ public final class SimulateMain {
                 lost,
                 faults.values().stream().mapToLong(Long::longValue).sum(),
                 faults.size(),
-                Fault.values().length,
+                engine.faults().size(),
                 digest,
                 violations,
                 broken.map(b -> " first_broken=" + b.seed()).orElse(""));

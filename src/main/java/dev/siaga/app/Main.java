@@ -1,11 +1,13 @@
 package dev.siaga.app;
 
 import dev.siaga.adapter.wire.CachedResolver;
+import dev.siaga.agent.Agent;
 import dev.siaga.cli.KubectlSiaga;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
+import java.util.List;
 
-/** One artefact, two programs: the operator without arguments, and the kubectl plugin with a command. */
+/** One artefact, three programs: the operator without arguments, the fencing agent, and the kubectl plugin with any other command. */
 @QuarkusMain
 public final class Main {
     /** Virtual threads are not preempted. With one carrier for each processor, a job that computes would stall the polls. */
@@ -21,6 +23,8 @@ public final class Main {
             unlessSet(CARRIERS, ENOUGH); // read when the first virtual thread is made
             CachedResolver.install();
             Quarkus.run(arguments);
+        } else if (arguments[0].equals(Agent.COMMAND)) {
+            System.exit(Agent.run(List.of(arguments).subList(1, arguments.length)));
         } else {
             System.exit(KubectlSiaga.run(arguments));
         }

@@ -1,5 +1,6 @@
 package dev.siaga.city;
 
+import dev.siaga.adapter.cloudnativepg.AgentStatus;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
@@ -107,6 +108,10 @@ final class CachedFields {
                 .withTolerations(whole.getTolerations())
                 .withTerminationGracePeriodSeconds(whole.getTerminationGracePeriodSeconds())
                 .withContainers(whole.getContainers().stream()
+                        .map(CachedFields::container)
+                        .toList())
+                .withInitContainers(whole.getInitContainers().stream()
+                        .filter(sidecar -> sidecar.getName().equals(AgentStatus.CONTAINER))
                         .map(CachedFields::container)
                         .toList())
                 .withVolumes(whole.getVolumes().stream()

@@ -1,5 +1,6 @@
 package dev.siaga.city;
 
+import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.patroni.MemberRecord;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -22,9 +23,13 @@ public final class Membership {
         return owners(pod).stream().map(OwnerReference::getKind).noneMatch(WITHOUT_DATA::contains) || noted(pod);
     }
 
-    /** A label is anybody's to give; this is Patroni's own word. */
+    /** A label is anybody's to give; this is Patroni's own word, or the owner reference of a Cluster of CloudNativePG. */
     public static boolean noted(Pod pod) {
-        return MemberRecord.written(pod.getMetadata().getAnnotations());
+        return MemberRecord.written(pod.getMetadata().getAnnotations())
+                || owners(pod).stream()
+                        .anyMatch(owner -> owner.getKind().equals("Cluster")
+                                && owner.getName()
+                                        .equals(PodSelection.labels(pod).get(ClusterState.LABEL)));
     }
 
     private static List<OwnerReference> owners(Pod pod) {

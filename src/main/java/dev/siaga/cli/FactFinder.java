@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,9 +96,16 @@ final class FactFinder {
                 usable.estate().timing(),
                 usable.estate().commits().synchronous(),
                 local.postgresSecret().isPresent(),
-                OwnerFacts.of(cluster, local, members, usable.estate().timing().lock(), slots().values()),
+                local.cloudNativePg()
+                        ? ClusterObjects.owner()
+                        : OwnerFacts.of(
+                                cluster,
+                                local,
+                                members,
+                                usable.estate().timing().lock(),
+                                slots().values()),
                 known(() -> operator(operators)),
-                known(rights::facts),
+                known(() -> rights.facts(local.cloudNativePg())),
                 known(() -> new GuardSight(cluster)
                         .parts(key, local, usable.estate().dryRun())),
                 known(() -> ShippedGuards.facts(cluster, local, usable.estate().discard())),
@@ -131,7 +139,10 @@ final class FactFinder {
                 usable.estate()
                         .witness()
                         .filter(_ -> usable.estate().cities().size() == 2)
-                        .map(_ -> usable.estate().commits()));
+                        .map(_ -> usable.estate().commits()),
+                Optional.of(local)
+                        .filter(LocalCity::cloudNativePg)
+                        .map(_ -> known(() -> ClusterObjects.facts(cluster, local, usable.estate(), new City(city)))));
     }
 
     static <T> Known<T> known(Supplier<T> question) {
@@ -205,13 +216,16 @@ final class FactFinder {
     }
 
     private Facts.Budget budget(List<Pod> members) {
-        return new Facts.Budget(cluster.all(PodDisruptionBudget.class).stream()
-                .filter(budget -> members.stream()
-                        .anyMatch(pod -> Labels.match(
+        List<PodDisruptionBudget> all = cluster.all(PodDisruptionBudget.class);
+        return new Facts.Budget(members.stream()
+                .map(pod -> all.stream()
+                        .filter(budget -> Labels.match(
                                 budget.getSpec().getSelector(),
-                                pod.getMetadata().getLabels())))
-                .map(budget -> budget.getMetadata().getName())
-                .toList());
+                                pod.getMetadata().getLabels()))
+                        .map(budget -> budget.getMetadata().getName())
+                        .toList())
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of()));
     }
 
     private SortedMap<String, String> hindered(List<String> services) {

@@ -4,6 +4,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
+import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.City;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "fence",
         description = {
             "Break glass: end a city's right to accept writes now, and keep it from primacy until that is lifted.",
-            "The permit in the city's own cluster is written as ended, so Patroni demotes itself, whether an operator lives or not. "
+            "The permit in the city's own cluster is written as ended, so the primary stops, whether an operator lives or not. "
                     + "Operators that live then move the primary to another city; switchover does that without an outage.",
             "Asks to type the city's name."
         })
@@ -97,11 +99,20 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
                         reason.orElse("no reason given"));
         bar(cluster, own, why);
         Timing timing = mapped.estate().timing();
+        LocalCity local = mapped.local();
         permits.end(permit, timing.margin());
         output().lines(List.of(
-                Words.bad("the permit of %s has ended".formatted(city)) + ": Patroni demotes itself",
+                Words.bad("the permit of %s has ended".formatted(city))
+                        + (local.cloudNativePg()
+                                ? ": the fencing agent stops the primary"
+                                : ": Patroni demotes itself"),
                 "  %s stays barred from primacy until kubectl siaga fence %s --lift".formatted(city, city)));
-        return await(new PatroniObjects(cluster, mapped.local()), timing);
+        return await(
+                local.cloudNativePg()
+                        ? () -> ClusterObjects.writers(cluster, local)
+                        : () -> Writers.of(new PatroniObjects(cluster, local).members()),
+                local,
+                timing);
     }
 
     private EstateMapping.Mapped.Usable mapped(Cluster cluster, FailoverPolicy policy) {
@@ -145,15 +156,15 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
     }
 
     /** The fence is closed when every member is seen not to accept writes; what can't be seen is never taken for closed. */
-    private int await(PatroniObjects patroni, Timing timing) {
+    private int await(Supplier<Writers> writers, LocalCity local, Timing timing) {
         Duration patience = timing.fenceGrace(new Observation.Missing("seen from a terminal"))
                 .plus(timing.margin())
                 .plus(SPARE);
         Instant end = Instant.now().plus(patience);
-        Writers seen = Writers.of(patroni.members());
+        Writers seen = writers.get();
         while (!seen.none() && !seen.unseen() && Instant.now().isBefore(end)) {
             Move.pause();
-            seen = Writers.of(patroni.members());
+            seen = writers.get();
         }
         if (seen.none()) {
             output().lines(List.of(Words.good("no member of %s accepts writes".formatted(city))));
@@ -161,8 +172,8 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
         }
         throw new Problem(
                 seen.writing().isEmpty()
-                        ? unseen(seen)
-                        : "%s still accepts writes by its Patroni's word, %d s after the permit ended: if that is frozen, delete the Pod; its lock is refused by the API server all the same"
+                        ? local.cloudNativePg() ? withoutAgents(seen) : unseen(seen)
+                        : "%s still accepts writes by its own report, %d s after the permit ended: if that is frozen, delete the Pod; its lock is refused by the API server all the same"
                                 .formatted(String.join(", ", seen.writing()), patience.toSeconds()));
     }
 
@@ -174,5 +185,15 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
                                 ? "none of its Pods is found by the CityCluster's spec.patroni"
                                 : "Patroni's annotation \"status\" tells no role of "
                                         + String.join(", ", seen.unknown()));
+    }
+
+    private String withoutAgents(Writers seen) {
+        return "the permit has ended, but whether %s still accepts writes can't be seen from here: %s. Read the log of the container siaga-agent in its Pods"
+                .formatted(
+                        city,
+                        seen.members() == 0
+                                ? "the Cluster has no Pod"
+                                : "the agent of %s doesn't answer through the API server's proxy"
+                                        .formatted(String.join(", ", seen.unknown())));
     }
 }

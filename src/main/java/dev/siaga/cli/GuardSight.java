@@ -27,7 +27,7 @@ final class GuardSight {
         AdmissionManifest manifest = AdmissionManifest.read(cluster.client());
         GuardPart estates = estates(key, AdmissionManifest.binding(key, local));
         Stream<GuardPart> installed = Stream.of(
-                policy(manifest.primacy()),
+                policy(manifest.policyFor(local)),
                 policy(manifest.watch()),
                 binding(manifest.watchBinding()),
                 dryRun && estates.state() == State.MISSING ? new GuardPart(estates.name(), State.AWAITED) : estates);

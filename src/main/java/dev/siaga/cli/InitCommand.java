@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "init",
         description = {
-            "Write the manifests of an estate for the Patroni clusters that are there already.",
+            "Write the manifests of an estate for the Patroni clusters, or the Clusters of CloudNativePG, that are there already.",
             "Looks into the context of each city, or only into those that --context names; what it can't see is marked CHANGE-ME. It changes nothing in any cluster: read the manifests, then apply them in every city."
         })
 final class InitCommand extends ClusterCommand implements Callable<Integer> {
@@ -45,6 +46,20 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
     private Optional<String> scope = Optional.empty();
 
     @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The cities' Clusters of CloudNativePG, where a namespace has several, or has Patroni too.")
+    private List<String> clusters = List.of();
+
+    @Option(
+            names = "--cluster-patch",
+            paramLabel = "CITY",
+            description =
+                    "Instead of the manifests, write the merge patch that prepares this city's Cluster of CloudNativePG: for kubectl patch --type=merge --patch-file.")
+    private Optional<String> patchFor = Optional.empty();
+
+    @Option(
             names = "--to",
             paramLabel = "FILE",
             description = "Write into this file, which must not exist yet, instead of to standard output.")
@@ -61,9 +76,37 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Map<String, String> contexts = contexts();
-        List<Connection.Answer<FoundPatroni>> answers =
-                connection().everywhereOr(contexts.values(), cluster -> PatroniSearch.in(cluster, scope));
-        Map<String, FoundPatroni> found = new LinkedHashMap<>();
+        List<String> names = List.copyOf(contexts.keySet());
+        boolean onlyClusters = !clusters.isEmpty() || patchFor.isPresent();
+        Search<FoundPatroni> patroni = onlyClusters
+                ? new Search<>(Map.of(), Optional.empty(), List.of())
+                : search(contexts, cluster -> PatroniSearch.in(cluster, scope));
+        if (patroni.any().isPresent()) {
+            write(InitManifests.of(
+                    estate, names, witness, patroni.any().get(), patroni.byCity(), patroni.notes(), operators));
+            return 0;
+        }
+        Search<FoundCluster> found = search(contexts, cluster -> FoundCluster.in(cluster, clusters, operators));
+        if (found.byCity().isEmpty()) {
+            boolean several = found.notes().stream().anyMatch(note -> note.contains("--cluster"));
+            throw new Problem(
+                    onlyClusters || several
+                            ? "no Cluster of CloudNativePG was found that Siaga can work with: "
+                                    + String.join("; ", found.notes())
+                            : "no Patroni cluster was found that Siaga can work with: "
+                                    + String.join("; ", patroni.notes()));
+        }
+        var init = new InitCloudNativePg(estate, names, found.byCity(), operators);
+        write(patchFor.map(init::patch).orElseGet(() -> init.manifests(witness, found.notes())));
+        return 0;
+    }
+
+    /** @param any one that was found, perhaps in a context of no city */
+    private record Search<T>(Map<String, T> byCity, Optional<T> any, List<String> notes) {}
+
+    private <T> Search<T> search(Map<String, String> contexts, Function<Cluster, T> find) {
+        List<Connection.Answer<T>> answers = connection().everywhereOr(contexts.values(), find);
+        Map<String, T> found = new LinkedHashMap<>();
         List<String> notes = new ArrayList<>();
         contexts.forEach((city, context) -> answers.stream()
                 .filter(answer -> answer.context().equals(context))
@@ -71,17 +114,16 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
                 .ifPresentOrElse(
                         answer -> answer.result()
                                 .ifPresentOrElse(
-                                        patroni -> found.put(city, patroni),
+                                        one -> found.put(city, one),
                                         () -> notes.add("%s: %s".formatted(city, answer.trouble()))),
                         () -> notes.add(
                                 "%1$s: the context %2$s wasn't asked, so its CityCluster is a guess: name its context with --city %1$s=CONTEXT"
                                         .formatted(city, context))));
-        FoundPatroni model = Stream.concat(found.values().stream(), Connection.results(answers).stream())
-                .findFirst()
-                .orElseThrow(() -> new Problem(
-                        "no Patroni cluster was found that Siaga can work with: " + String.join("; ", notes)));
-        write(InitManifests.of(estate, List.copyOf(contexts.keySet()), witness, model, found, notes, operators));
-        return 0;
+        return new Search<>(
+                found,
+                Stream.concat(found.values().stream(), Connection.results(answers).stream())
+                        .findFirst(),
+                notes);
     }
 
     private Map<String, String> contexts() {
@@ -117,6 +159,9 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        output().lines(List.of("wrote %s: read it, then kubectl apply -f it in every city".formatted(file.get())));
+        output().lines(List.of((patchFor.isPresent()
+                        ? "wrote %s: read it, then kubectl patch the Cluster with it"
+                        : "wrote %s: read it, then kubectl apply -f it in every city")
+                .formatted(file.get())));
     }
 }

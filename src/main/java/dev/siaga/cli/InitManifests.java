@@ -9,7 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +41,15 @@ final class InitManifests {
                         Stream.concat(notes.stream().map(Words::printable), InitOwners.notes(any.maker()).stream())
                                 .map(note -> "# " + note + "\n")
                                 .collect(Collectors.joining()),
-                        policy(estate, any.namespace(), cities, primary(cities, found), slowest(seen))
+                        policy(
+                                        estate,
+                                        any.namespace(),
+                                        cities,
+                                        primary(
+                                                cities,
+                                                found.keySet(),
+                                                city -> !found.get(city).standby()),
+                                        slowest(seen))
                                 + witness.map(InitManifests::witness).orElse(""),
                         cities.stream()
                                 .map(city -> cluster(city, cities, any, Optional.ofNullable(found.get(city))))
@@ -49,14 +59,14 @@ final class InitManifests {
                                 + ShippedGuards.manifest(any.namespace()));
     }
 
-    private static String primary(List<String> cities, Map<String, FoundPatroni> found) {
+    static String primary(List<String> cities, Set<String> found, Predicate<String> runsPrimary) {
         List<String> primaries = cities.stream()
-                .filter(city -> found.containsKey(city) && !found.get(city).standby())
+                .filter(city -> found.contains(city) && runsPrimary.test(city))
                 .toList();
         return switch (primaries.size()) {
             case 0 ->
                 cities.stream()
-                                .filter(city -> !found.containsKey(city))
+                                .filter(city -> !found.contains(city))
                                 .findFirst()
                                 .orElse(cities.getFirst()) + " # CHANGE-ME: no city was seen to be primary";
             case 1 -> primaries.getFirst();
@@ -66,7 +76,7 @@ final class InitManifests {
         };
     }
 
-    private static String rights(String namespace, String operators) {
+    static String rights(String namespace, String operators) {
         return """
                 ---
                 # Lets the operator work in this namespace. Only an administrator of the cluster may create it.
@@ -135,7 +145,7 @@ final class InitManifests {
                         timing.retryTimeout().toSeconds());
     }
 
-    private static String witness(String name) {
+    static String witness(String name) {
         return """
                   witness: %s # the name of its etcd member; it runs no database and no operator
                   replication: Asynchronous # a failover may lose the last writes. With Synchronous it loses none

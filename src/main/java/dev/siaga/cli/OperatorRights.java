@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /** What the operator's service account may not do of that which {@code config/rbac} of this build grants, by the API server's own verdict. */
 final class OperatorRights {
     private static final List<String> MANIFESTS = List.of("/rbac/cluster-role.yaml", "/rbac/role.yaml");
+    private static final String OF_CLOUDNATIVEPG = "/cloudnativepg/rbac.yaml";
+    private static final String CLOUDNATIVEPG_ROLE = "siaga-cloudnativepg";
     /** What a review takes for all namespaces. */
     private static final String EVERYWHERE = "";
 
@@ -39,11 +41,17 @@ final class OperatorRights {
         this.operators = operators;
     }
 
-    Facts.Rights facts() {
-        List<Right> missing =
-                MANIFESTS.stream().flatMap(this::load).flatMap(this::rights).distinct().toList().parallelStream()
-                        .filter(right -> !allowed(right))
-                        .toList();
+    /** @param cloudNativePg whether the rights of that component are needed too */
+    Facts.Rights facts(boolean cloudNativePg) {
+        List<Right> missing = Stream.concat(
+                        MANIFESTS.stream(), Stream.of(OF_CLOUDNATIVEPG).filter(_ -> cloudNativePg))
+                .flatMap(this::load)
+                .flatMap(this::rights)
+                .distinct()
+                .toList()
+                .parallelStream()
+                .filter(right -> !allowed(right))
+                .toList();
         Map<Boolean, List<String>> words = missing.stream()
                 .collect(Collectors.partitioningBy(
                         right -> right.namespace().equals(cluster.namespace()),
@@ -51,7 +59,11 @@ final class OperatorRights {
         return new Facts.Rights(
                 words.get(false).stream().sorted().toList(),
                 words.get(true).stream().sorted().toList(),
-                EstateRights.grant(cluster.namespace(), operators),
+                EstateRights.grant(cluster.namespace(), operators)
+                        + (cloudNativePg
+                                ? "; install the component cloudnativepg, and bind its ClusterRole %s here in the same way"
+                                        .formatted(CLOUDNATIVEPG_ROLE)
+                                : ""),
                 allowed(new Right(EVERYWHERE, "", "configmaps", "patch", "")));
     }
 
@@ -71,7 +83,8 @@ final class OperatorRights {
     private Stream<Right> rights(HasMetadata object) {
         return switch (object) {
             case ClusterRole role -> {
-                boolean estates = role.getMetadata().getName().equals(EstateRights.ROLE);
+                boolean estates = List.of(EstateRights.ROLE, CLOUDNATIVEPG_ROLE)
+                        .contains(role.getMetadata().getName());
                 yield role.getRules().stream()
                         .flatMap(rule -> rights(rule, estates ? cluster.namespace() : EVERYWHERE));
             }

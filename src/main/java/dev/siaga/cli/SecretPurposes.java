@@ -59,8 +59,9 @@ final class SecretPurposes {
         List<CityCluster> cities = cluster.all(CityCluster.class);
         cities.forEach(city -> measured(city.getSpec()));
         for (CityCluster city : cities) {
-            CityClusterSpec.Patroni patroni = city.getSpec().patroni();
-            Stream.of(patroni.credentialsSecret(), patroni.caSecret(), patroni.postgresSecret())
+            Stream.ofNullable(city.getSpec().patroni())
+                    .flatMap(patroni ->
+                            Stream.of(patroni.credentialsSecret(), patroni.caSecret(), patroni.postgresSecret()))
                     .filter(name -> name != null)
                     .forEach(name -> uses.put(name, EnumSet.of(Purpose.PATRONI)));
         }

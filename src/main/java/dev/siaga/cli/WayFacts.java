@@ -78,7 +78,9 @@ final class WayFacts {
                                 || service.getMetadata().getAnnotations().entrySet().stream()
                                         .anyMatch(WayFacts::saysInternal),
                         PrimaryService.port(service).filter(_ -> !listens(service, own.port())),
-                        members.isEmpty() || PrimaryService.leadsToThePrimary(service, members, scope)));
+                        members.isEmpty()
+                                || ClusterObjects.leadsToThePrimary(service, scope)
+                                || PrimaryService.leadsToThePrimary(service, members, scope)));
     }
 
     private static boolean listens(Service service, int port) {

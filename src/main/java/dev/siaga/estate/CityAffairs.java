@@ -40,6 +40,7 @@ public final class CityAffairs {
     private volatile Map<String, Double> loads = Map.of();
     private volatile Optional<Finding> scaled = Optional.empty();
     private volatile Optional<String> locked = Optional.empty();
+    private volatile Optional<String> engineFault = Optional.empty();
     private volatile Optional<String> unpermitted = Optional.empty();
     private volatile Optional<String> passing = Optional.empty();
     private volatile Optional<Finding> load = Optional.empty();
@@ -75,6 +76,15 @@ public final class CityAffairs {
         Maker known = maker.orElse(Maker.NONE);
         return known.refusal()
                 .or(() -> patroni.flatMap(settings -> PatroniFence.fault(settings, timing, known.place("ttl"))));
+    }
+
+    /** What the last poll has found that makes the fence unsound, with the remedy. */
+    public void engineFault(Optional<String> found) {
+        engineFault = found;
+    }
+
+    Optional<String> engineFault() {
+        return engineFault;
     }
 
     /** Where this city's members are; empty until they were looked at. */

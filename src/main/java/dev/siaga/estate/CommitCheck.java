@@ -104,7 +104,7 @@ public final class CommitCheck {
                                 .isPresent());
         return differ && configured.ours()
                 ? Optional.of(
-                        "%s doesn't use the synchronous_standby_names of Patroni's configuration: run ALTER SYSTEM RESET synchronous_standby_names there, and reload"
+                        "%s doesn't use the synchronous_standby_names that Siaga has configured: run ALTER SYSTEM RESET synchronous_standby_names there, and reload"
                                 .formatted(primary.name()))
                 : Optional.empty();
     }

@@ -1,5 +1,6 @@
 package dev.siaga.estate;
 
+import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.adapter.patroni.PatroniTraits;
@@ -48,6 +49,14 @@ public final class EstateMapping {
         Map<String, CityClusterSpec> byName = new HashMap<>();
         clusters.forEach(c -> byName.put(c.getMetadata().getName(), c.getSpec()));
         List<String> problems = problems(spec, byName, self);
+        if (byName.values().stream()
+                .anyMatch(city -> cloudNativePg(city)
+                        && city.cloudNativePG()
+                                .cluster()
+                                .equals(policy.getMetadata().getName()))) {
+            problems.add(
+                    "the FailoverPolicy has the name of a Cluster, and both would make a Service <name>-rw: give the policy another name");
+        }
         if (!problems.isEmpty()) {
             return new Mapped.Unusable(String.join("; ", problems));
         }
@@ -83,7 +92,26 @@ public final class EstateMapping {
                 .forEach(near ->
                         problems.add("CityCluster %s: spec.nearest names %s, which is not in spec.cities: remove it"
                                 .formatted(name, near))));
+        if (spec.cities().stream()
+                        .map(clusters::get)
+                        .filter(Objects::nonNull)
+                        .map(EstateMapping::cloudNativePg)
+                        .distinct()
+                        .count()
+                > 1) {
+            problems.add(
+                    "some CityClusters have spec.patroni and others spec.cloudNativePG: all cities of an estate must run the same");
+        }
+        if (spec.cloudNativePG() != null
+                && clusters.containsKey(self.name())
+                && !cloudNativePg(clusters.get(self.name()))) {
+            problems.add("spec.cloudNativePG is set, but the CityClusters have spec.patroni: remove it");
+        }
         return problems;
+    }
+
+    private static boolean cloudNativePg(CityClusterSpec cluster) {
+        return cluster.cloudNativePG() != null;
     }
 
     private static List<String> nearest(CityClusterSpec cluster) {
@@ -109,10 +137,11 @@ public final class EstateMapping {
             var primary = DatabaseAddress.ofPrimary(clusters.get(city).streaming());
             upstreams.put(new City(city), new Estate.Upstream(primary.host(), primary.port()));
         });
+        boolean agents = cloudNativePg(clusters.get(self.name()));
         return new Estate(
                 spec.cities().stream().map(City::new).toList(),
                 new City(spec.preferredPrimary()),
-                timing(spec),
+                timing(spec, agents),
                 spec.rpoBytes() == null ? OptionalLong.empty() : OptionalLong.of(spec.rpoBytes()),
                 "Promote".equals(spec.onRpoBreach()) ? Estate.OnRpoBreach.PROMOTE : Estate.OnRpoBreach.HOLD,
                 Boolean.TRUE.equals(spec.paused()),
@@ -127,7 +156,7 @@ public final class EstateMapping {
                 commits(spec),
                 Boolean.TRUE.equals(spec.fence().alwaysWait()),
                 discard,
-                PatroniTraits.TRAITS,
+                agents ? CloudNativePgTraits.TRAITS : PatroniTraits.TRAITS,
                 Optional.ofNullable(spec.witness()).map(City::new));
     }
 
@@ -145,16 +174,30 @@ public final class EstateMapping {
         return "Degrade".equals(spec.onReplicasLost()) ? Estate.Commits.WAIT_OR_DEGRADE : Estate.Commits.WAIT;
     }
 
-    private static Timing timing(FailoverPolicySpec spec) {
+    private static Timing.LockTiming agentTiming(FailoverPolicySpec spec) {
+        return CloudNativePgTraits.timing(
+                spec.cloudNativePG() == null
+                        ? CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT
+                        : duration(
+                                "spec.cloudNativePG.retryTimeout",
+                                spec.cloudNativePG().retryTimeout()));
+    }
+
+    /** @param agents whether the fencing agents of CloudNativePG stop the primary. They feed no watchdog */
+    private static Timing timing(FailoverPolicySpec spec, boolean agents) {
         return new Timing(
                 duration("spec.lease.duration", spec.lease().duration()),
                 duration("spec.lease.renewEvery", spec.lease().renewEvery()),
                 duration("spec.lease.margin", spec.lease().margin()),
-                PatroniFence.timing(
-                        duration("spec.patroni.ttl", spec.patroni().ttl()),
-                        duration("spec.patroni.loopWait", spec.patroni().loopWait()),
-                        duration("spec.patroni.retryTimeout", spec.patroni().retryTimeout())),
-                Boolean.TRUE.equals(spec.fence().watchdogRequired()),
+                agents
+                        ? agentTiming(spec)
+                        : PatroniFence.timing(
+                                duration("spec.patroni.ttl", spec.patroni().ttl()),
+                                duration("spec.patroni.loopWait", spec.patroni().loopWait()),
+                                duration(
+                                        "spec.patroni.retryTimeout",
+                                        spec.patroni().retryTimeout())),
+                !agents && Boolean.TRUE.equals(spec.fence().watchdogRequired()),
                 duration("spec.fence.stopMargin", spec.fence().stopMargin()),
                 duration("spec.databaseDownAfter", spec.databaseDownAfter()),
                 duration("spec.rto", spec.rto()),
@@ -189,6 +232,11 @@ public final class EstateMapping {
             Set<String> slotsOfOthers,
             FailoverPolicySpec.Placement placement,
             Optional<String> barred) {
+        var placing = new LocalCity.Placing(
+                placement.topologyKey(), placement.minAvailable(), "Evict".equals(placement.repair()));
+        if (cloudNativePg(spec)) {
+            return LocalCity.ofCloudNativePg(namespace, spec.cloudNativePG().cluster(), placing, barred);
+        }
         CityClusterSpec.Patroni patroni = spec.patroni();
         return new LocalCity(
                 namespace,
@@ -202,8 +250,7 @@ public final class EstateMapping {
                 Optional.ofNullable(spec.streaming().slot()),
                 slotsOfOthers,
                 patroni.dataClaims() == null ? List.of("data", "pgdata") : patroni.dataClaims(),
-                new LocalCity.Placing(
-                        placement.topologyKey(), placement.minAvailable(), "Evict".equals(placement.repair())),
+                placing,
                 barred,
                 maker(patroni));
     }

@@ -142,7 +142,7 @@ public final class EstateRuntime {
         lastReign.seen(looked, permit(), clock.nanoTime());
         downtime.seen(looked, clock.now());
         seen.seen(lastReign.lackingPrimary(looked, permit(), clock.now()));
-        boolean logsIn = local().postgresSecret().isPresent();
+        boolean logsIn = local().readsSettings();
         streams.seen(looked, estate().cities().size(), estate().timing().fenceGrace(looked), logsIn);
     }
 
@@ -239,7 +239,9 @@ public final class EstateRuntime {
             return Optional.of("its data is made anew: wait until it streams");
         }
         return local().bar(self)
-                .or(() -> affairs.unsound(evidence().settings(), estate().timing()))
+                .or(() -> local().cloudNativePg()
+                        ? affairs.engineFault()
+                        : affairs.unsound(evidence().settings(), estate().timing()))
                 .or(affairs::locked)
                 .or(() -> permit() instanceof Permit.Absent ? Optional.empty() : guard.fault());
     }

@@ -49,8 +49,16 @@ public final class GuardSight {
     Optional<String> refusedScope(EstateKey key, City self, LocalCity manifest) {
         return scope.filter(fixed -> !fixed.equals(manifest.members()))
                 .map(fixed ->
-                        "CityCluster %s: spec.patroni.scopeLabel and scope are fixed while the estate is guarded, at %s: set them back. If Patroni's scope has really changed, an administrator of the cluster runs: kubectl annotate validatingadmissionpolicybinding %s siaga.dev/scope=%s --overwrite"
-                                .formatted(self, fixed, key.bindingName(), manifest.members()));
+                        "CityCluster %s: %s fixed while the estate is guarded, at %s: set them back. If %s has really changed, an administrator of the cluster runs: kubectl annotate validatingadmissionpolicybinding %s siaga.dev/scope=%s --overwrite"
+                                .formatted(
+                                        self,
+                                        manifest.cloudNativePg()
+                                                ? "the engine and spec.cloudNativePG.cluster are"
+                                                : "spec.patroni.scopeLabel and scope are",
+                                        fixed,
+                                        manifest.cloudNativePg() ? "the Cluster" : "Patroni's scope",
+                                        key.bindingName(),
+                                        manifest.members()));
     }
 
     public void seen(Optional<String> found) {

@@ -1,5 +1,7 @@
 package dev.siaga.estate;
 
+import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.rules.words.City;
 import java.util.List;
@@ -7,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where the own city's Patroni cluster of one estate is, from its CityCluster. {@code slot}: the one that the others keep for it,
+ * Where the own city's database of one estate is, from its CityCluster. {@code slot}: the one that the others keep for it,
  * {@code slotsOfOthers} those that it keeps for them. {@code dataClaims}: the volume claim templates that hold the database. {@code barred}: a
  * human keeps it from primacy, and says why. {@code maker}: whose Patroni it is, if the manifest says so.
  */
@@ -41,6 +43,36 @@ public record LocalCity(
         public String toString() {
             return label + "=" + name;
         }
+    }
+
+    /** Of a Cluster of CloudNativePG. Its agents need no Secret, and it has no slots for other cities. */
+    public static LocalCity ofCloudNativePg(
+            String namespace, String cluster, Placing placing, Optional<String> barred) {
+        return new LocalCity(
+                namespace,
+                ClusterState.LABEL,
+                cluster,
+                "http",
+                AgentStatus.PORT,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                List.of(),
+                placing,
+                barred,
+                Optional.empty());
+    }
+
+    /** By the scope, which the guard fixes: so no edit of a CityCluster can take an estate out of its fence. */
+    public boolean cloudNativePg() {
+        return scopeLabel.equals(ClusterState.LABEL);
+    }
+
+    /** Whether Siaga can read the settings that are in effect on the primary. */
+    public boolean readsSettings() {
+        return cloudNativePg() || postgresSecret.isPresent();
     }
 
     public Scope members() {

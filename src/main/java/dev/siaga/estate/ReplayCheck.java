@@ -39,22 +39,31 @@ public final class ReplayCheck {
         delayed = is;
     }
 
-    public synchronized void answered(String member, MemberStatus status) {
-        if (status.received().isEmpty()) {
-            return;
+    public void answered(String member, MemberStatus status) {
+        if (status.received().isPresent()) {
+            answered(
+                    member,
+                    status.postmasterStart(),
+                    status.position().orElseThrow(),
+                    status.reportsReceived(),
+                    status.replayPaused());
         }
+    }
+
+    /** @param start when its postmaster was started */
+    public synchronized void answered(
+            String member, Optional<String> start, Lsn position, boolean reportsReceived, boolean paused) {
         long now = clock.nanoTime();
-        Lsn position = status.position().orElseThrow();
         Optional<Replay> before = Optional.ofNullable(members.get(member))
-                .filter(last -> last.start().equals(status.postmasterStart()));
-        long since = before.filter(last -> last.position().equals(position) && !status.replayPaused() && !delayed)
+                .filter(last -> last.start().equals(start));
+        long since = before.filter(last -> last.position().equals(position) && !paused && !delayed)
                 .map(Replay::since)
                 .orElse(now);
-        boolean complete = status.reportsReceived() || now - since >= STILL.toNanos();
+        boolean complete = reportsReceived || now - since >= STILL.toNanos();
         members.put(
                 member,
                 new Replay(
-                        status.postmasterStart(),
+                        start,
                         position,
                         since,
                         before.flatMap(Replay::complete)

@@ -163,8 +163,8 @@ public final class StreamSight {
     /** Takes Patroni's lock as it is read now, once the configuration lets the city receive nothing. */
     public synchronized Loops turned(String leader, Object lock) {
         Loops loops = turning.read(leader, lock);
-        if (loops.enough() && deaf.filter(d -> d.member().equals(leader)).isEmpty()) {
-            deaf = Optional.of(new Deaf(leader, clock.now()));
+        if (loops.enough()) {
+            receiverStopped(leader);
         }
         return loops;
     }
@@ -172,10 +172,24 @@ public final class StreamSight {
     /** Takes Patroni's lock as it is read now, while commits may not wait yet for whom the configuration names. */
     public synchronized Loops named(String primary, Object lock) {
         Loops loops = naming.read(primary, lock);
-        if (loops.enough() && namesReadAt.equals(Instant.MAX)) {
-            namesReadAt = clock.now();
+        if (loops.enough()) {
+            namesLoaded();
         }
         return loops;
+    }
+
+    /** The engine has proved that this standby leader receives no more WAL. The next poll shows all that it has. */
+    public synchronized void receiverStopped(String leader) {
+        if (deaf.filter(d -> d.member().equals(leader)).isEmpty()) {
+            deaf = Optional.of(new Deaf(leader, clock.now()));
+        }
+    }
+
+    /** The engine has proved that the primary uses the configured names of synchronous standbys. */
+    public synchronized void namesLoaded() {
+        if (namesReadAt.equals(Instant.MAX)) {
+            namesReadAt = clock.now();
+        }
     }
 
     /** The member that leads a city which receives nothing, and doesn't stream. */

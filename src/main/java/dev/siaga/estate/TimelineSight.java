@@ -31,6 +31,11 @@ public final class TimelineSight {
         return began.filter(b -> b.timeline() == timeline).isPresent();
     }
 
+    /** For an engine that reads PostgreSQL's own history file. */
+    public void began(Optional<TimelineHistory.Beginning> read) {
+        began = read;
+    }
+
     /** While the city has no primary. Its next one may give the same number to another timeline, as after a clone. */
     public void forget() {
         began = Optional.empty();

@@ -1,5 +1,6 @@
 package dev.siaga.fence;
 
+import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.LocalCity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -23,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The fence as {@code config/admission} installs it, carried by this build: what the API server should have. The policy that judges
@@ -32,7 +34,8 @@ import java.util.Optional;
 public record AdmissionManifest(
         ValidatingAdmissionPolicy primacy,
         ValidatingAdmissionPolicy watch,
-        ValidatingAdmissionPolicyBinding watchBinding) {
+        ValidatingAdmissionPolicyBinding watchBinding,
+        ValidatingAdmissionPolicy cloudNativePg) {
     static final String REVISION = "siaga.dev/revision";
     /** On what excludes a second primary: a deletion takes effect when no estate of the city is guarded by it any more. */
     static final String IN_FORCE = "siaga.dev/in-force";
@@ -42,16 +45,30 @@ public record AdmissionManifest(
 
     private static final String RESOURCE = "/admission/primacy.yaml";
 
+    private static final String OF_CLOUDNATIVEPG = "/cloudnativepg/admission.yaml";
+
     public static AdmissionManifest read(KubernetesClient client) {
-        try (InputStream text = AdmissionManifest.class.getResourceAsStream(RESOURCE)) {
-            List<HasMetadata> objects = client.load(text).items();
-            return new AdmissionManifest(
-                    lasting(named(objects, Guard.POLICY, ValidatingAdmissionPolicy.class)),
-                    named(objects, Guard.WATCH, ValidatingAdmissionPolicy.class),
-                    named(objects, Guard.WATCH, ValidatingAdmissionPolicyBinding.class));
+        List<HasMetadata> objects = Stream.of(RESOURCE, OF_CLOUDNATIVEPG)
+                .flatMap(file -> load(client, file).stream())
+                .toList();
+        return new AdmissionManifest(
+                lasting(named(objects, Guard.POLICY, ValidatingAdmissionPolicy.class)),
+                named(objects, Guard.WATCH, ValidatingAdmissionPolicy.class),
+                named(objects, Guard.WATCH, ValidatingAdmissionPolicyBinding.class),
+                lasting(named(objects, Guard.CLOUDNATIVEPG, ValidatingAdmissionPolicy.class)));
+    }
+
+    private static List<HasMetadata> load(KubernetesClient client, String resource) {
+        try (InputStream text = AdmissionManifest.class.getResourceAsStream(resource)) {
+            return client.load(text).items();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The policy that judges this city's engine. */
+    public ValidatingAdmissionPolicy policyFor(LocalCity city) {
+        return city.cloudNativePg() ? cloudNativePg : primacy;
     }
 
     /** The operator's to add: who only installs Siaga can remove it again. */
@@ -101,18 +118,33 @@ public record AdmissionManifest(
                 .withAnnotations(Map.of(SCOPE, local.members().toString()))
                 .endMetadata()
                 .withNewSpec()
-                .withPolicyName(Guard.POLICY)
+                .withPolicyName(local.cloudNativePg() ? Guard.CLOUDNATIVEPG : Guard.POLICY)
                 .withValidationActions("Deny")
                 .withNewParamRef()
                 .withName(key.permitName())
                 .withNamespace(key.namespace())
                 .withParameterNotFoundAction("Deny")
                 .endParamRef()
-                .withNewMatchResources()
-                .withNamespaceSelector(selector("kubernetes.io/metadata.name", key.namespace()))
-                .withObjectSelector(selector(local.scopeLabel(), local.scope()))
-                .endMatchResources()
+                .withMatchResources(matched(key, local))
                 .endSpec()
+                .build();
+    }
+
+    /** A Cluster of CloudNativePG and its Lease have one name. Patroni's objects have its scope as a label. */
+    private static MatchResources matched(EstateKey key, LocalCity local) {
+        var matched = new MatchResourcesBuilder()
+                .withNamespaceSelector(selector("kubernetes.io/metadata.name", key.namespace()));
+        if (!local.cloudNativePg()) {
+            return matched.withObjectSelector(selector(local.scopeLabel(), local.scope()))
+                    .build();
+        }
+        return matched.addNewResourceRule()
+                .withApiGroups("coordination.k8s.io", ClusterState.GROUP)
+                .withApiVersions("*")
+                .withOperations("CREATE", "UPDATE")
+                .withResources("leases", ClusterState.PLURAL)
+                .withResourceNames(local.scope())
+                .endResourceRule()
                 .build();
     }
 

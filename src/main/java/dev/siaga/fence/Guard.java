@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -39,6 +40,9 @@ import org.jboss.logging.Logger;
 public class Guard {
     /** The name under which {@code config/} installs the admission policy. */
     public static final String POLICY = "siaga-primacy";
+
+    /** The same for CloudNativePG. Only those who install that component have it. */
+    static final String CLOUDNATIVEPG = "siaga-cloudnativepg";
 
     /** The name of the policy, and of its binding, that keep the API server watching the permits. */
     static final String WATCH = "siaga-permit-watch";
@@ -93,6 +97,7 @@ public class Guard {
         boolean stood = estate.guard().stood();
         Finding found = gravest(
                 shared(),
+                ofComponent(estate),
                 bound(
                         estate,
                         calm && listedSound(estate) ? new Stands() : own(estate).ensure()),
@@ -148,7 +153,23 @@ public class Guard {
     }
 
     private Finding look(EstateRuntime estate) {
-        return gravest(lookAtShared(), bound(estate, own(estate).ensure()));
+        return gravest(
+                lookAtShared(), ofComponent(estate), bound(estate, own(estate).ensure()));
+    }
+
+    private Finding ofComponent(EstateRuntime estate) {
+        try {
+            return estate.local().cloudNativePg()
+                    ? part(manifest.cloudNativePg()).ensure()
+                    : new Stands();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
+            return new Broken(
+                    "the operator may not read the admission policy %s: install the component cloudnativepg (docs/cloudnativepg.md)"
+                            .formatted(CLOUDNATIVEPG));
+        }
     }
 
     /** What keeps the guard from standing comes before what had to be repaired. */
@@ -269,12 +290,27 @@ public class Guard {
 
     /** Lets Patroni work unguarded again; false when it did already. What all estates share may be removed once the last of them is let go. */
     public synchronized boolean remove(EstateKey estate) {
+        boolean lastOfComponent = Optional.ofNullable(
+                                bindings().withName(estate.bindingName()).get())
+                        .filter(Guard::usesComponent)
+                        .isPresent()
+                && client.admissionRegistration().v1().validatingAdmissionPolicyBindings().list().getItems().stream()
+                                .filter(Guard::usesComponent)
+                                .count()
+                        == 1;
         boolean own = part(AdmissionManifest.blankBinding(estate)).letGo();
+        if (lastOfComponent) {
+            part(manifest.cloudNativePg()).release();
+        }
         boolean was = earlier(estate).letGo() || own;
         if (!guardsAnother(estate)) {
             part(manifest.primacy()).release();
         }
         return was;
+    }
+
+    private static boolean usesComponent(ValidatingAdmissionPolicyBinding binding) {
+        return CLOUDNATIVEPG.equals(binding.getSpec().getPolicyName());
     }
 
     private boolean guardsAnother(EstateKey estate) {

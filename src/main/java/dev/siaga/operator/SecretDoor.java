@@ -60,6 +60,7 @@ final class SecretDoor {
     private Set<String> ofPatroni(String namespace) {
         return client.resources(CityCluster.class).inNamespace(namespace).list().getItems().stream()
                 .map(city -> city.getSpec().patroni())
+                .filter(Objects::nonNull)
                 .flatMap(
                         patroni -> Stream.of(patroni.credentialsSecret(), patroni.caSecret(), patroni.postgresSecret()))
                 .filter(Objects::nonNull)

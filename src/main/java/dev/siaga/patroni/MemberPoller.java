@@ -9,15 +9,13 @@ import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.adapter.patroni.Role;
 import dev.siaga.city.Containers;
+import dev.siaga.engine.Polls;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.PromotionSight;
-import dev.siaga.rules.failover.eligibility.OlderData;
-import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Permit;
-import dev.siaga.rules.words.Longer;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,15 +60,9 @@ final class MemberPoller {
 
     Result ask(EstateRuntime estate, List<Pod> pods, Pod pod) {
         BooleanSupplier stalled = estate.clock().stallsWithin(patroni.timeout());
-        // In a pause a human may restore a backup on purpose.
-        Optional<EpochRecord> held = estate.reading()
-                .heldBy(estate.self())
-                .filter(_ -> !estate.estate().paused());
+        var olderData = Polls.olderDataCheck(estate);
         Result look = look(estate, pods, pod);
-        if (look.member() instanceof Member.Running running
-                && held.filter(before -> OlderData.shownBy(running, before)).isPresent()) {
-            estate.looks().starts().showsOlderData(running.name());
-        }
+        olderData.accept(look.member());
         return look.startedAsSaidBy(pod, stalled.getAsBoolean());
     }
 
@@ -92,7 +84,8 @@ final class MemberPoller {
                 new Result(
                         doubted(estate, member, end.judged(estate, pod, member, member(name, pods, member, status))),
                         status.clock()
-                                .map(clock -> skew(before, clock, estate.clock().now()))
+                                .map(clock ->
+                                        Polls.skew(before, clock, estate.clock().now()))
                                 .orElse(Duration.ZERO),
                         Optional.of(status.patroni().version()));
             case PatroniAnswer.Refused<MemberStatus> r ->
@@ -122,14 +115,6 @@ final class MemberPoller {
                 ? answer
                 : new PatroniAnswer.Unparseable<>("another Patroni answers at its address: %.63s of the cluster %.63s"
                         .formatted(who.name(), who.scope()));
-    }
-
-    /** The answer was given between our two readings, and its clock is cut to the second: what is left beyond that is certain. */
-    static Duration skew(Instant before, Instant clock, Instant after) {
-        Duration behind = Duration.between(clock.plusSeconds(1), before);
-        Duration ahead = Duration.between(after, clock);
-        Duration most = Longer.of(behind, ahead);
-        return most.isNegative() ? Duration.ZERO : most;
     }
 
     /** Where this city has or had primacy, a member in recovery may be on its way to become primary: it is believed only after a second question. */

@@ -15,6 +15,7 @@ import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.rules.failover.model.TimelineHistory;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.smallrye.common.annotation.Identifier;
 import jakarta.inject.Singleton;
 import java.security.cert.Certificate;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 
 /** Patroni, whether it is installed by hand or by a PostgreSQL operator. */
 @Singleton
+@Identifier("patroni")
 public class PatroniEngine implements Engine {
     private final PatroniClient patroni;
     private final PatroniMembers members;

@@ -8,6 +8,8 @@ import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.postgres.PostgresProbe;
 import dev.siaga.city.ApiRoad;
 import dev.siaga.city.CityNodes;
+import dev.siaga.engine.MemberProbes;
+import dev.siaga.engine.Polls;
 import dev.siaga.estate.CloseLook;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.patroni.MemberPoller.Result;
@@ -140,7 +142,8 @@ public class PatroniPoller {
             return;
         }
 
-        Observation.Observed observation = new Observation.Observed(at, seen, settings, missing(estate, seen));
+        Observation.Observed observation =
+                new Observation.Observed(at, seen, settings, Polls.primaryMissing(estate, seen));
         estate.observed(observation);
         estate.looks().lookedClosely(answers.configured().map(known -> new CloseLook(began, pods, known)));
         followTimeline(estate, observation);
@@ -176,16 +179,6 @@ public class PatroniPoller {
         return estate.permit() instanceof Permit.Primary held
                 && held.handing().isEmpty()
                 && estate.evidence().running(Member.Role.PRIMARY).isEmpty();
-    }
-
-    /** A city that stands by lacks what it must have when none of its members runs. */
-    private static Duration missing(EstateRuntime estate, List<Member> seen) {
-        boolean present = seen.stream().anyMatch(Member::writes)
-                || seen.stream().anyMatch(Member.Running.class::isInstance)
-                        && !(estate.permit() instanceof Permit.Primary);
-        return !present && seen.stream().anyMatch(Member::missedInStall)
-                ? estate.looks().primaryUnknown()
-                : estate.looks().primaryMissing(present);
     }
 
     /** All members are asked at once and the first answer counts: one that is frozen must not hold up the look. */

@@ -5,6 +5,7 @@ import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.Retention;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.city.Watcher;
+import dev.siaga.engine.Polls;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.StallSight;
 import dev.siaga.rules.failover.model.Lsn;
@@ -14,7 +15,6 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Stall;
-import dev.siaga.rules.watch.CityFindings;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,11 +42,14 @@ class StallWatcher implements Watcher {
     @Override
     public void look(EstateRuntime estate, CityClusterSpec city) {
         Snapshot s = estate.snapshot(estate.clock().now());
+        if (estate.local().cloudNativePg()) {
+            return;
+        }
         if (s.permit() instanceof Permit.Recloning) {
             return; // what was seen last tells why
         }
         StallSight sight = estate.streams().stalls();
-        Optional<Lsn> byPrimary = keptByPrimary(estate, s);
+        Optional<Lsn> byPrimary = Polls.oldestWalOfPrimary(estate, s);
         Optional<Lsn> rewound = sight.rewound(byPrimary).filter(_ -> byPrimary.isPresent());
         s.observation()
                 .leading()
@@ -147,17 +150,5 @@ class StallWatcher implements Watcher {
                 && q.heartbeats().values().stream()
                         .anyMatch(b -> !b.city().equals(s.self())
                                 && leader.position().aheadOf(b.position()) > Retention.SEGMENT);
-    }
-
-    /** Empty while its database isn't reached: the city couldn't try, nor be cloned from there. */
-    private static Optional<Lsn> keptByPrimary(EstateRuntime estate, Snapshot s) {
-        return s.quorum() instanceof Quorum.Reachable q && q.holderWrites()
-                ? q.holder()
-                        .map(Quorum.Holder::city)
-                        .filter(estate.ways()::there)
-                        .map(estate.reading().findings()::get)
-                        .flatMap(CityFindings::walFrom)
-                        .map(Lsn::new)
-                : Optional.empty();
     }
 }

@@ -3,7 +3,7 @@ package dev.siaga.patroni;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.Retention;
-import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.engine.VolumeCopies;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
@@ -12,7 +12,6 @@ import dev.siaga.rules.failover.model.Storage.Inspection;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Singleton;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -106,25 +105,11 @@ public class StorageInspector {
                                 new Copy.Impossible(member.name() + " has its data on no PersistentVolumeClaim"))
                         : member.claims().stream().map(claim -> volumes.of(estate, member.name(), claim, make)))
                 .toList();
-        return all.stream()
-                .filter(Copy.Impossible.class::isInstance)
-                .findFirst()
-                .or(() -> all.stream().filter(Copy.Pending.class::isInstance).findFirst())
-                .orElse(Copy.ASSURED);
+        return VolumeCopies.all(all);
     }
 
-    /** Deletes the snapshots that have expired, and forgets each copy that is gone. The guards remove their WAL themselves. */
     public void expire(EstateRuntime estate) {
-        for (KeptCopy copy : estate.affairs().storage().copies()) {
-            boolean expired = copy.expiresAt() != null
-                    && Instant.parse(copy.expiresAt()).isBefore(estate.clock().now());
-            if (expired && copy.kind().equals(KeptCopy.SNAPSHOT)) {
-                volumes.deleteSnapshot(estate, copy.name());
-            }
-            if (expired || !copy.kind().equals(KeptCopy.WAL) && !volumes.exists(estate, copy)) {
-                estate.affairs().storage().removed(copy);
-            }
-        }
+        volumes.expire(estate);
     }
 
     private static List<String> names(DataClaims.Found found) {

@@ -100,6 +100,10 @@ class DecisionExecutor {
             }
             case FailoverDecision.StopReceiving r
             when r.reason() == Reason.UPSTREAM_DOWN -> engine.execute(estate, new Order.Disconnect());
+            case FailoverDecision.StopReceiving r when r.reason() == Reason.FENCING -> restartInRecovery(estate);
+            case FailoverDecision.StopReceiving r
+            when r.reason() == Reason.REJOINING && followsSinceLastPoll(estate) ->
+                Optional.of("this city has been told to follow since the last poll");
             case FailoverDecision.StopReceiving _ ->
                 engine.execute(estate, new Order.StopWalReceiver())
                         .or(() -> unless(shown(estate), "no look has shown yet that it receives nothing"));
@@ -138,10 +142,20 @@ class DecisionExecutor {
         };
     }
 
+    private Optional<String> restartInRecovery(EstateRuntime estate) {
+        estate.looks().primaryMissing(true); // the old primary has its time to start from now on
+        return unless(standingBy.mayTurn(estate), ANOTHER_WROTE)
+                .or(() -> engine.execute(estate, new Order.Disconnect()));
+    }
+
     /** What this city has counts as it is seen once nothing more comes. Writes wait for that: so nobody waits for the next look. */
     private boolean shown(EstateRuntime estate) {
         engine.poll(estate);
         return estate.snapshot(estate.clock().now()).streams().stoppedReceiver().isPresent();
+    }
+
+    private static boolean followsSinceLastPoll(EstateRuntime estate) {
+        return estate.evidence().receivesNothing() && !estate.streams().silent(estate.evidence());
     }
 
     private void serving(EstateRuntime estate, long epoch) {

@@ -33,7 +33,7 @@ class PolicyDeletion {
             "the policy can't be deleted while the quorum doesn't answer or takes no writes: another city would take over from a primary that is no longer fenced";
     private static final String SUPERSEDED =
             "the policy can't be deleted yet: another city has been primary since, and without its fence this one would write too."
-                    + " Make its Patroni a standby cluster, or " + BY_HAND;
+                    + " Make its database a standby cluster, or " + BY_HAND;
 
     private final KubernetesClient client;
     private final EstateRegistry estates;

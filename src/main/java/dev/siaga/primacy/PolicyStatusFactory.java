@@ -10,6 +10,7 @@ import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.fencing.FreezeProtection;
 import dev.siaga.rules.failover.fencing.LivenessProbe;
 import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.model.EngineTraits;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Observation;
@@ -167,9 +168,9 @@ final class PolicyStatusFactory {
                         s.ineligibleReason()
                                 .orElse(
                                         guarded(s)
-                                                ? "Patroni's lock in this city is judged by the permit"
+                                                ? "the primary of this city is held to the permit"
                                                 : "this city has no permit yet: it is guarded once the estate is adopted")),
-                freezeCovered(conditions, cover),
+                freezeCovered(conditions, cover, s.estate().engine()),
                 PromotionCondition.of(
                         conditions,
                         s.estate()
@@ -194,8 +195,7 @@ final class PolicyStatusFactory {
 
     private static Condition writesOpen(Conditions conditions, Observation.Writes writes) {
         return switch (writes) {
-            case OPEN ->
-                conditions.of("WritesOpen", true, "Open", "nothing in Patroni's configuration closes writes here");
+            case OPEN -> conditions.of("WritesOpen", true, "Open", "nothing in the configuration closes writes here");
             case REOPENED ->
                 conditions.of(
                         "WritesOpen", true, "Reopened", "Siaga had closed writes here, and somebody opened them again");
@@ -214,7 +214,7 @@ final class PolicyStatusFactory {
         };
     }
 
-    private static Condition freezeCovered(Conditions conditions, FreezeProtection cover) {
+    private static Condition freezeCovered(Conditions conditions, FreezeProtection cover, EngineTraits engine) {
         return switch (cover) {
             case FreezeProtection.Watchdog ignored ->
                 conditions.of(FREEZE_COVERED, true, "Watchdog", "a required watchdog resets what freezes");
@@ -230,8 +230,8 @@ final class PolicyStatusFactory {
                         FREEZE_COVERED,
                         false,
                         "NoLivenessProbe",
-                        "a member's Pod has no livenessProbe on Patroni's port: nothing ends it when it freezes and no operator lives; "
-                                + remedy(needed));
+                        "a member's Pod has no livenessProbe that the fence can rely on: nothing ends it when it freezes and no operator lives; "
+                                + remedy(needed, engine));
             case FreezeProtection.TooSlow(Duration within, Duration needed) ->
                 conditions.of(
                         FREEZE_COVERED,
@@ -239,17 +239,19 @@ final class PolicyStatusFactory {
                         "LivenessProbeTooSlow",
                         "a frozen member lives for up to %d s, longer than the %d s after which another city may be promoted; "
                                         .formatted(within.toSeconds(), needed.toSeconds())
-                                + remedy(needed));
+                                + remedy(needed, engine));
             case FreezeProtection.Unknown ignored ->
-                conditions.unknown(FREEZE_COVERED, "NoMembers", "no Patroni member of this city is known");
+                conditions.unknown(FREEZE_COVERED, "NoMembers", "no member of this city is known");
         };
     }
 
-    private static String remedy(Duration needed) {
-        return ("give Patroni's container a livenessProbe with httpGet.path /liveness, terminationGracePeriodSeconds 1 and"
+    private static String remedy(Duration needed, EngineTraits engine) {
+        return ("give %s a livenessProbe with httpGet.path /liveness, terminationGracePeriodSeconds 1 and"
                         + " periodSeconds + (failureThreshold - 1) x the longer of periodSeconds and timeoutSeconds + timeoutSeconds of at most %d s,"
                         + " or require a watchdog (fence.watchdogRequired)")
-                .formatted(LivenessProbe.roomToNotice(needed).toSeconds());
+                .formatted(
+                        engine.livenessProbeTarget(),
+                        LivenessProbe.roomToNotice(needed).toSeconds());
     }
 
     private static boolean guarded(Snapshot s) {

@@ -19,6 +19,12 @@ final class PromotionCondition {
                         true,
                         "Watchdog",
                         "a required watchdog resets a member whose promotion outlives its lock");
+            case PromotionProtection.Agent _ ->
+                conditions.of(
+                        TYPE,
+                        true,
+                        "Guarded",
+                        "the fencing agent ends a promotion when the permit ends, before another city may be promoted");
             case PromotionProtection.Hook(Duration after) ->
                 conditions.of(
                         TYPE,
@@ -44,7 +50,7 @@ final class PromotionCondition {
                                         .formatted(after.toSeconds())
                                 + remedy(most));
             case PromotionProtection.Unknown _ ->
-                conditions.unknown(TYPE, "NoMembers", "no Patroni member of this city has told its configuration");
+                conditions.unknown(TYPE, "NoMembers", "no member of this city has answered");
         };
     }
 

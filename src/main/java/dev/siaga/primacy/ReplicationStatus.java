@@ -93,7 +93,7 @@ record ReplicationStatus(
     }
 
     private static Optional<String> unverified(EstateRuntime estate) {
-        return estate.local().postgresSecret().isEmpty()
+        return !estate.local().readsSettings()
                 ? Optional.of("name a login in the CityCluster's patroni.postgresSecret")
                 : estate.streams().commits().pollFailure();
     }
@@ -160,7 +160,7 @@ record ReplicationStatus(
             return Optional.empty();
         }
         return known.isPresent()
-                ? known.get().condition(conditions)
+                ? known.get().condition(conditions, s.estate().engine())
                 : Optional.of(
                         s.quorum() instanceof Quorum.Unreachable silent
                                 ? conditions.steady(
@@ -171,7 +171,7 @@ record ReplicationStatus(
                                         "commits wait for other cities once the estate is adopted"));
     }
 
-    private Optional<Condition> condition(Conditions conditions) {
+    private Optional<Condition> condition(Conditions conditions, EngineTraits engine) {
         return standing.map(now -> switch (now) {
             case SyncReplicationStatus.InSync _ ->
                 conditions.of(
@@ -231,11 +231,7 @@ record ReplicationStatus(
                         "the operator of %s in %s writes Patroni's configuration anew and takes out whom commits wait for: replication stays asynchronous"
                                 .formatted(maker, city));
             case SyncReplicationStatus.EngineManaged _ ->
-                conditions.of(
-                        TYPE,
-                        false,
-                        "PatronisMode",
-                        "Patroni's own synchronous_mode is on in this city and names other standbys: patronictl edit-config --set synchronous_mode=false");
+                conditions.of(TYPE, false, "PatronisMode", engine.ownSyncReplication());
         });
     }
 

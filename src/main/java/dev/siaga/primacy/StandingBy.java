@@ -104,11 +104,11 @@ public class StandingBy {
     }
 
     /**
-     * A fork is told before a city follows, but removed WAL only afterwards. So its permit doesn't show whether it was
+     * A fork is told before a city follows, but removed WAL and a diverged standby only afterwards. So its permit doesn't show whether it was
      * cloned since, as by another replica while this one slept: only a decision of this moment counts.
      */
     private static boolean anew(EstateRuntime estate, FailoverDecision.Reclone decision) {
-        return decision.reason() == Reason.WAL_REMOVED
+        return (decision.reason() == Reason.WAL_REMOVED || decision.reason() == Reason.DIVERGED)
                 && decision.olderThan().isAfter(estate.clock().now());
     }
 

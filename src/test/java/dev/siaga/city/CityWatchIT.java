@@ -338,6 +338,7 @@ class CityWatchIT {
                     CityClusterSpec spec = city.getSpec();
                     city.setSpec(new CityClusterSpec(
                             spec.patroni(),
+                            null,
                             spec.streaming(),
                             spec.nearest(),
                             spec.services(),

@@ -228,6 +228,7 @@ class CityStatusFactoryTest {
         var prometheus = new ServiceSLOSpec.Prometheus(List.of("http://prometheus:9090"), null, null, null, null);
         bandung.setSpec(new CityClusterSpec(
                 bandung.getSpec().patroni(),
+                null,
                 new CityClusterSpec.Streaming("10.0.0.1", null, null, null, 50),
                 List.of(),
                 null,

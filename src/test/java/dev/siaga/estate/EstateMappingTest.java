@@ -95,6 +95,7 @@ class EstateMappingTest {
         cities.get(1)
                 .setSpec(new CityClusterSpec(
                         bandung.patroni(),
+                        null,
                         new CityClusterSpec.Streaming("db.example.org:5433", 5432, null, null, null),
                         bandung.nearest(),
                         null,

@@ -62,6 +62,7 @@ public final class GivenEstate {
                 onReplicasLost,
                 new FailoverPolicySpec.Lease("8s", "2s", "2s"),
                 new FailoverPolicySpec.PatroniTiming("20s", "2s", "3s"),
+                null,
                 new PolicyFence(false, "2s", false),
                 "30s",
                 new FailoverPolicySpec.Placement("kubernetes.io/hostname", 1, "Evict"),
@@ -89,6 +90,7 @@ public final class GivenEstate {
         cluster.getMetadata().setGeneration(2L);
         cluster.setSpec(new CityClusterSpec(
                 new CityClusterSpec.Patroni("orders-db", null, null, null, credentialsSecret, null, null, null, null),
+                null,
                 new CityClusterSpec.Streaming("10.0.0.1", null, null, null, null),
                 List.of(nearest),
                 null,
@@ -162,6 +164,7 @@ public final class GivenEstate {
         cities.getFirst()
                 .setSpec(new CityClusterSpec(
                         bare.patroni(),
+                        null,
                         bare.streaming(),
                         bare.nearest(),
                         List.of(shop),
@@ -181,6 +184,7 @@ public final class GivenEstate {
         var cities = cities();
         cities.forEach(city -> city.setSpec(new CityClusterSpec(
                 city.getSpec().patroni(),
+                null,
                 city.getSpec().streaming(),
                 null,
                 List.of(api),
@@ -211,6 +215,7 @@ public final class GivenEstate {
         CityClusterSpec spec = edited.getSpec();
         edited.setSpec(new CityClusterSpec(
                 new CityClusterSpec.Patroni(scope, label, null, null, null, null, null, null, null),
+                null,
                 spec.streaming(),
                 spec.nearest(),
                 null,

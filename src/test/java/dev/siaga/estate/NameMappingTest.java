@@ -95,6 +95,7 @@ class NameMappingTest {
         CityClusterSpec s = city.getSpec();
         city.setSpec(new CityClusterSpec(
                 s.patroni(),
+                null,
                 new CityClusterSpec.Streaming(host, null, null, null, null),
                 s.nearest(),
                 s.services(),
@@ -126,6 +127,7 @@ class NameMappingTest {
                 s.onReplicasLost(),
                 s.lease(),
                 s.patroni(),
+                null,
                 s.fence(),
                 s.databaseDownAfter(),
                 s.placement(),

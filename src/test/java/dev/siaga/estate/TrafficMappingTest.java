@@ -134,7 +134,7 @@ class TrafficMappingTest {
         CityCluster cluster = GivenEstate.city(city);
         CityClusterSpec s = cluster.getSpec();
         cluster.setSpec(
-                new CityClusterSpec(s.patroni(), s.streaming(), null, null, null, null, null, null, null, null));
+                new CityClusterSpec(s.patroni(), null, s.streaming(), null, null, null, null, null, null, null, null));
         return cluster;
     }
 
@@ -142,6 +142,7 @@ class TrafficMappingTest {
             CityClusterSpec s, List<CityService> services, CityClusterSpec.Gateway gateway) {
         return new CityClusterSpec(
                 s.patroni(),
+                null,
                 s.streaming(),
                 s.nearest(),
                 services,

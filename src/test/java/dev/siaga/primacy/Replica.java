@@ -1,5 +1,6 @@
 package dev.siaga.primacy;
 
+import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.postgres.Listening;
@@ -47,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** One replica of a city's operator, made of the product's own classes; only what they ask is the caller's. */
@@ -129,7 +131,8 @@ public final class Replica {
             PatroniClient patroni,
             Api api,
             ExecutorService threads,
-            Parsed parsed) {
+            Parsed parsed,
+            Function<VanishedPods, Optional<Engine>> insteadOfPatroni) {
         runtime = new EstateRuntime(KEY, self, manifests(estate), clock);
         vanished = new VanishedPods(clock::nanoTime);
         members = new StandIns.Members(api, vanished);
@@ -151,7 +154,7 @@ public final class Replica {
         parts.recloning = new StandIns.ByCaller(members, api);
         parts.inspector = new StandIns.Inspected(members, api);
         parts.moves = moves;
-        engine = parts.engine();
+        engine = insteadOfPatroni.apply(vanished).orElseGet(parts::engine);
         standingBy = new StandingBy(permits, guard, engine);
         acts = new GatedExecutor(new DecisionExecutor(primacy, standingBy, engine, moves), engine);
     }
@@ -201,6 +204,13 @@ public final class Replica {
         keeper.learn(runtime);
         engine.poll(runtime);
         guard.check(runtime);
+    }
+
+    /** Runs the engine's own checks that are due. */
+    public void check() {
+        engine.checks().stream()
+                .filter(check -> check.due().test(runtime))
+                .forEach(check -> check.run().accept(runtime));
     }
 
     /** Whether there is anything that could be renewed. */
@@ -263,7 +273,9 @@ public final class Replica {
         Duration soon = estate.timing().databaseDownAfter();
         return new EstateMapping.Mapped.Usable(
                 estate,
-                local(),
+                estate.engine() == CloudNativePgTraits.TRAITS
+                        ? LocalCity.ofCloudNativePg("orders", "orders-db", local().placing(), Optional.empty())
+                        : local(),
                 new TrafficPlan(List.of(), List.of(), new RouteSight.Patience(soon, soon, soon), NamePlan.NONE));
     }
 

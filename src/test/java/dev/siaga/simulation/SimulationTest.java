@@ -91,7 +91,7 @@ class SimulationTest {
 
     @Test
     void random_histories_hold_every_invariant() {
-        hold(3, new Random().longs(RANDOM, 1_000_000, Long.MAX_VALUE).boxed().toList(), List.of(Fault.values()));
+        hold(3, new Random().longs(RANDOM, 1_000_000, Long.MAX_VALUE).boxed().toList(), SimEngine.PATRONI.faults());
     }
 
     private static void hold(int cities, List<Long> seeds) {
@@ -121,6 +121,6 @@ class SimulationTest {
                 Replay.command(17, 3, Estate.Commits.ALONE, Mutant.NONE, List.of(Fault.POWER_CUT, Fault.POWER_CUT)));
         assertEquals(
                 "make simulate SEEDS=1 FIRST=17 CITIES=5 COMMITS=WAIT MUTANT=NO_GUARD",
-                Replay.command(17, 5, Estate.Commits.WAIT, Mutant.NO_GUARD, List.of(Fault.values())));
+                Replay.command(17, 5, Estate.Commits.WAIT, Mutant.NO_GUARD, SimEngine.PATRONI.faults()));
     }
 }

@@ -62,7 +62,7 @@ class SynchronousHistoriesTest {
     }
 
     private static void hold(int cities, Estate.Commits commits, List<Long> seeds) {
-        Histories.hold(cities, commits, seeds, List.of(Fault.values()));
+        Histories.hold(cities, commits, seeds, SimEngine.PATRONI.faults());
     }
 
     @ParameterizedTest
@@ -87,8 +87,8 @@ class SynchronousHistoriesTest {
     @Test
     void a_primary_on_an_older_volume_does_not_go_on_after_the_quorum_lost_its_data() {
         List<String> trace = new ArrayList<>();
-        History.Result result =
-                History.play(7823, 3, Estate.Commits.WAIT_OR_DEGRADE, Mutant.NONE, List.of(Fault.values()), trace::add);
+        History.Result result = History.play(
+                7823, 3, Estate.Commits.WAIT_OR_DEGRADE, Mutant.NONE, SimEngine.PATRONI.faults(), trace::add);
 
         assertEquals(Optional.empty(), result.broken());
         assertTrue(trace.stream().anyMatch(line -> line.contains("FAULT OLDER_VOLUME in jakarta")));

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.model.Estate;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,8 +26,8 @@ class TwoCitiesTest {
     @ParameterizedTest
     @EnumSource(Estate.Commits.class)
     void histories_hold_every_invariant(Estate.Commits commits) {
-        Histories.hold(2, commits, LongStream.range(0, 40).boxed().toList(), List.of(Fault.values()));
-        Histories.hold(4, commits, LongStream.range(0, 8).boxed().toList(), List.of(Fault.values()));
+        Histories.hold(2, commits, LongStream.range(0, 40).boxed().toList(), SimEngine.PATRONI.faults());
+        Histories.hold(4, commits, LongStream.range(0, 8).boxed().toList(), SimEngine.PATRONI.faults());
     }
 
     @ParameterizedTest
@@ -91,7 +90,7 @@ class TwoCitiesTest {
     @Test
     void a_member_that_fails_at_the_rate_of_the_polls_is_cloned_again() {
         History.Result result =
-                History.play(10546, 2, Estate.Commits.ALONE, Mutant.NONE, List.of(Fault.values()), _ -> {});
+                History.play(10546, 2, Estate.Commits.ALONE, Mutant.NONE, SimEngine.PATRONI.faults(), _ -> {});
 
         assertEquals(Optional.empty(), result.broken());
     }

@@ -128,6 +128,7 @@ class HostNamesTest {
         zone.put(BANDUNG, List.of("10.20.0.1"));
         var city = new CityClusterSpec(
                 null,
+                null,
                 new CityClusterSpec.Streaming(BANDUNG, null, "readers.bandung.example.org", null, null),
                 null,
                 null,

@@ -7,6 +7,7 @@ import dev.siaga.lab.LabMain;
 import dev.siaga.lab.Layout;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
+import dev.siaga.lab.maker.CloudNativePg;
 import dev.siaga.lab.maker.Maker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,8 +31,8 @@ public final class DemoMain {
     private static final double AIM_SECONDS = 22;
     private static final long MEMORY_MEBIBYTES = 6 * 1024;
 
-    /** Percona's operator adds a pgBackRest repository to each city, and more containers to each member. */
-    private static final long MEMORY_MEBIBYTES_WITH_PERCONA = 8 * 1024;
+    /** Percona's operator adds a pgBackRest repository to each city. CloudNativePG has a JVM for the agent in each instance. */
+    private static final long MEMORY_MEBIBYTES_WITH_SIDECARS = 8 * 1024;
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
@@ -63,8 +64,7 @@ public final class DemoMain {
                 .findFirst()
                 .map(Maker::named)
                 .orElse(Maker.MANIFESTS);
-        try (var running = RunningEstate.start(
-                Path.of(args[0]), words.contains("2") ? Layout.TWO : Layout.THREE, maker, progress)) {
+        try (var running = RunningEstate.start(Path.of(args[0]), layout(words, maker), maker, progress)) {
             try (var _ = new Narrator(running, progress)) {
                 met = new DemoMain(running, progress).powerCut();
             }
@@ -73,6 +73,12 @@ public final class DemoMain {
             }
         }
         return met;
+    }
+
+    /** With CloudNativePG each instance has a JVM of its own for the agent, so two processors have no room for a second operator. */
+    private static Layout layout(List<String> words, Maker maker) {
+        var layout = words.contains("2") ? Layout.TWO : Layout.THREE;
+        return maker instanceof CloudNativePg ? layout.withOperators(1) : layout;
     }
 
     private boolean powerCut() throws Exception {
@@ -115,7 +121,9 @@ public final class DemoMain {
         var dual = running.judges().probe().dualWriterMillis();
         var first = seconds(recovered.getFirst());
         var maker = running.estate().maker();
-        long allowed = maker.name().equals("percona") ? MEMORY_MEBIBYTES_WITH_PERCONA : MEMORY_MEBIBYTES;
+        long allowed = Set.of("percona", "cloudnativepg").contains(maker.name())
+                ? MEMORY_MEBIBYTES_WITH_SIDECARS
+                : MEMORY_MEBIBYTES;
         var verdict = new Verdict("power-cut");
         if (maker != Maker.MANIFESTS) {
             verdict.tell("who made the databases", "maker", maker.name());

@@ -2,15 +2,12 @@ package dev.siaga.lab.estate;
 
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.lab.Tools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
@@ -67,22 +64,20 @@ final class Divergence {
         return Tools.postgres(Files.readString(data.resolve("PG_VERSION")).strip());
     }
 
-    /** Patroni tells the fork of a new timeline a loop after the promotion. */
+    /** By the new primary's history file. CloudNativePG restarts that primary soon after its promotion. */
     private static long fork(long timeline, DatabaseMember newPrimary) {
-        return await("the fork from timeline " + timeline + " in the history of " + newPrimary.pod())
-                .pollInterval(Duration.ofMillis(500))
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> history(timeline, newPrimary), OptionalLong::isPresent)
-                .getAsLong();
-    }
-
-    private static OptionalLong history(long timeline, DatabaseMember newPrimary) throws IOException {
-        for (JsonNode entry : new ObjectMapper().readTree(RestQuestion.get(newPrimary.ip(), "/history"))) {
-            if (entry.get(0).asLong() == timeline) {
-                return OptionalLong.of(entry.get(1).asLong());
-            }
-        }
-        return OptionalLong.empty();
+        var line = Pattern.compile("(?m)^" + timeline + "\\t(\\S+)");
+        var newest =
+                "SELECT pg_read_file('pg_wal/' || max(name)) FROM pg_ls_dir('pg_wal') name WHERE name LIKE '%.history'";
+        return position(first(
+                line,
+                await("the history of " + newPrimary.pod())
+                        .ignoreExceptions()
+                        .pollInterval(Duration.ofMillis(500))
+                        .atMost(Duration.ofSeconds(30))
+                        .until(
+                                () -> Superuser.ask(newPrimary, newest),
+                                history -> line.matcher(history).find())));
     }
 
     private static String first(Pattern pattern, String text) {

@@ -29,8 +29,6 @@ public final class Estate extends Databases {
     static final String PASSWORD = "app";
     private static final Template REPORTING = Template.read("src/test/resources/lab/reporting/city.yaml");
     private static final int MEMBERS = 2;
-    /** For each city: they start at once and share the machine. */
-    private static final Duration TO_STREAM = Duration.ofSeconds(40);
 
     private final Maker maker;
 
@@ -48,9 +46,10 @@ public final class Estate extends Databases {
                         maker.manifests(city, lab.everyCity(), lab.overlayFolder(city, "estate"))
                                 .toArray(Path[]::new)));
         var first = lab.everyCity().getFirst();
-        estate.awaitStreaming(first, TO_STREAM.multipliedBy(lab.everyCity().size()));
+        estate.awaitStreaming(
+                first, maker.toStream().multipliedBy(lab.everyCity().size()));
         maker.furnish(estate.awaitPrimary().address());
-        progress.say("Patroni: " + first + " is primary, " + lab.others(first) + " stream from it");
+        progress.say("PostgreSQL: " + first + " is primary, " + lab.others(first) + " stream from it");
         return estate;
     }
 

@@ -92,8 +92,15 @@ final class MemberWatch implements AutoCloseable {
     }
 
     private static DatabaseMember member(City city, Pod pod) {
+        var labels = pod.getMetadata().getLabels();
+        var instance = "primary".equals(labels.get("cnpg.io/instanceRole"))
+                ? DatabaseMember.Kind.CLOUDNATIVEPG_LEADER
+                : DatabaseMember.Kind.CLOUDNATIVEPG_REPLICA;
         return new DatabaseMember(
-                city, pod.getMetadata().getName(), pod.getStatus().getPodIP());
+                city,
+                pod.getMetadata().getName(),
+                pod.getStatus().getPodIP(),
+                labels.containsKey("cnpg.io/cluster") ? instance : DatabaseMember.Kind.PATRONI);
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class OperatorInstall {
         applyEstate(lab, Maker.MANIFESTS, city);
     }
 
-    private static void applyEstate(Lab lab, Maker maker, City city) {
+    static void applyEstate(Lab lab, Maker maker, City city) {
         lab.applyManifests(city.name(), estate(lab, maker, lab.overlayFolder(city, "estate.yaml")));
     }
 
@@ -120,10 +120,17 @@ public final class OperatorInstall {
 
     private static Path estate(Lab lab, Maker maker, Path file, Template... parts) {
         var cities = lab.everyCity();
-        // Other makers' Pods have no guards, so Siaga would ask before each rewind.
-        var discard = maker == Maker.MANIFESTS ? "Keep" : "Delete";
+        // The Pods of other operators of Patroni have no guards, so Siaga would ask before each rewind.
+        var discard = maker == Maker.MANIFESTS || maker.name().equals("cloudnativepg") ? "Keep" : "Delete";
         var text = POLICY.filled(Map.of(
-                        "cities", names(cities), "first", cities.getFirst().name(), "discard", discard))
+                        "cities",
+                        names(cities),
+                        "first",
+                        cities.getFirst().name(),
+                        "discard",
+                        discard,
+                        "timing",
+                        maker.timing()))
                 + lab.layout().witness().map("  witness: %s\n"::formatted).orElse("")
                 + cities.stream()
                         .map(city -> CITY.filled(wordsOf(lab, maker, city, parts)))
@@ -142,8 +149,10 @@ public final class OperatorInstall {
                 city.name(),
                 "number",
                 number,
-                "patroni",
-                maker.patroni(),
+                "database",
+                maker.database(city),
+                "slot",
+                maker.keepsSlots() ? ", slot: siaga_" + city : "",
                 "nearest",
                 names(lab.others(city)),
                 "services",

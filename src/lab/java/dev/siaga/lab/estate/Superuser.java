@@ -27,7 +27,16 @@ public final class Superuser {
 
     /** Runs a statement and answers the first column of its first row. */
     public static String ask(DatabaseMember member, String sql) throws SQLException {
-        try (var connection = at(member, ORDERS);
+        return first(at(member, ORDERS), sql);
+    }
+
+    /** The same of a member that may be dead. */
+    static String askBriefly(DatabaseMember member, String sql) throws SQLException {
+        return first(connect(member, "postgres", "connectTimeout=1&socketTimeout=2&assumeMinServerVersion=15"), sql);
+    }
+
+    private static String first(Connection connection, String sql) throws SQLException {
+        try (connection;
                 var row = connection.createStatement().executeQuery(sql)) {
             return row.next() ? row.getString(1) : "";
         }

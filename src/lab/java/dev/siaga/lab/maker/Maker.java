@@ -2,12 +2,13 @@ package dev.siaga.lab.maker;
 
 import dev.siaga.lab.City;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Makes the estate's Patroni cluster, {@code orders-db} in the namespace {@code orders} of each city, the way people do who run it so. In every
+ * Makes the estate's database in the namespace {@code orders} of each city, the way people do who run it so. In every
  * city PostgreSQL's superuser is {@code postgres} with the password {@code lab-superuser}, and its client {@code app}, {@code app}.
  */
 public interface Maker {
@@ -16,7 +17,7 @@ public interface Maker {
 
     /** The makers that {@code make demo MAKER=} knows. */
     static List<Maker> all() {
-        return List.of(new Zalando(), new Percona());
+        return List.of(new Zalando(), new Percona(), new CloudNativePg());
     }
 
     /** Finds one of them by its name. */
@@ -55,8 +56,23 @@ public interface Maker {
     /** Where a member's data is. */
     record Data(String claim, String folder) {}
 
-    /** What a CityCluster says at {@code spec.patroni}. */
-    String patroni();
+    /** The line of a CityCluster's spec that says where the city's database is. */
+    String database(City city);
+
+    /** The line of the FailoverPolicy's spec with the engine's timing. */
+    default String timing() {
+        return "patroni: {ttl: 20s, loopWait: 2s, retryTimeout: 3s}";
+    }
+
+    /** Whether the primary keeps a replication slot for each other city. */
+    default boolean keepsSlots() {
+        return true;
+    }
+
+    /** How long each city adds to the time until all stream: they start at once and share the machine. */
+    default Duration toStream() {
+        return Duration.ofSeconds(40);
+    }
 
     /** Whether a member that starts after a crash tells where its log ended: without that Siaga can't always say what a failover cost. */
     boolean tellsLogEnd();

@@ -60,8 +60,8 @@ final class OwnManifests implements Maker {
     }
 
     @Override
-    public String patroni() {
-        return "{scope: orders-db, credentialsSecret: orders-db-rest, postgresSecret: orders-db-siaga}";
+    public String database(City city) {
+        return "patroni: {scope: orders-db, credentialsSecret: orders-db-rest, postgresSecret: orders-db-siaga}";
     }
 
     @Override

@@ -89,8 +89,8 @@ final class Percona implements Maker {
     }
 
     @Override
-    public String patroni() {
-        return "{scope: orders-db-ha, scopeLabel: postgres-operator.crunchydata.com/patroni, scheme: https, caSecret: orders-db-cluster-cert}";
+    public String database(City city) {
+        return "patroni: {scope: orders-db-ha, scopeLabel: postgres-operator.crunchydata.com/patroni, scheme: https, caSecret: orders-db-cluster-cert}";
     }
 
     @Override

@@ -69,8 +69,8 @@ final class Zalando implements Maker {
     }
 
     @Override
-    public String patroni() {
-        return "{scope: orders-db}";
+    public String database(City city) {
+        return "patroni: {scope: orders-db}";
     }
 
     @Override

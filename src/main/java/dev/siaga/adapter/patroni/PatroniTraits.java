@@ -30,6 +30,12 @@ public final class PatroniTraits implements EngineTraits {
         return Duration.ofSeconds(10);
     }
 
+    /** It restarts no primary unless it is asked to. */
+    @Override
+    public Duration restartTimeout() {
+        return Duration.ZERO;
+    }
+
     @Override
     public Duration promotionTimeout() {
         return Duration.ofSeconds(10);
@@ -45,6 +51,31 @@ public final class PatroniTraits implements EngineTraits {
         return Maker.of(operator)
                 .filter(maker -> maker.moves() != Maker.Moves.BY_PATRONI)
                 .isPresent();
+    }
+
+    @Override
+    public String ownSyncReplication() {
+        return "Patroni's own synchronous_mode is on in this city and names other standbys: patronictl edit-config --set synchronous_mode=false";
+    }
+
+    @Override
+    public String livenessProbeTarget() {
+        return "Patroni's container";
+    }
+
+    @Override
+    public boolean rewinds() {
+        return true;
+    }
+
+    @Override
+    public boolean restartsFencedPrimary() {
+        return true;
+    }
+
+    @Override
+    public boolean closesWrites() {
+        return true;
     }
 
     /** A member for which Patroni reports another state than "running". */

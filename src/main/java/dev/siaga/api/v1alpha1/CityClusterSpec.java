@@ -10,16 +10,30 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** Where a city's Patroni cluster is, and where other cities stream from. Nothing in it differs from city to city: all cities hold all manifests. */
+/** Where a city's database is, and where other cities stream from. Nothing in it differs from city to city: all cities hold all manifests. */
 @ValidationRule(
         value = "!has(self.services) || self.services.all(s, self.services.exists_one(t, t.name == s.name))",
         message = "services names a service twice: give each a name of its own")
 @ValidationRule(
         value = "!has(self.nearest) || self.nearest.all(c, self.nearest.exists_one(d, d == c))",
         message = "nearest names a city twice: list each city once, nearest first")
+@ValidationRule(
+        value = "has(self.patroni) != has(self.cloudNativePG)",
+        message = "set exactly one of patroni and cloudNativePG: it says what runs the city's database")
+@ValidationRule(
+        value = "has(self.patroni) == has(oldSelf.patroni)",
+        message =
+                "a city can't change between patroni and cloudNativePG: delete the FailoverPolicy and its CityClusters, and apply new ones")
+@ValidationRule(
+        value = "!has(self.cloudNativePG) || !has(self.streaming.slot)",
+        message =
+                "CloudNativePG keeps no replication slots between clusters: remove streaming.slot, and raise wal_keep_size or use a WAL archive")
 public record CityClusterSpec(
-        @Required @JsonPropertyDescription("The city's Patroni cluster.")
+        @JsonPropertyDescription("The city's Patroni cluster. Set this or cloudNativePG.")
         Patroni patroni,
+
+        @JsonPropertyDescription("The city's Cluster of CloudNativePG. Set this or patroni, the same in every city.")
+        CloudNativePg cloudNativePG,
 
         @Required
         @JsonPropertyDescription(
@@ -70,6 +84,15 @@ public record CityClusterSpec(
             @Size(min = 2, max = 253)
             @JsonPropertyDescription("Host name or IP address of the gateway, reachable from every other city.")
             String address) {}
+
+    /** A Cluster of CloudNativePG whose instances run Siaga's fencing agent. */
+    public record CloudNativePg(
+            @Required
+            @Size(min = 1, max = 50)
+            @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$")
+            @JsonPropertyDescription(
+                    "Name of the Cluster in the same namespace. Synchronous replication needs another name in each city. Fixed while the estate is guarded.")
+            String cluster) {}
 
     /** How Siaga finds and talks to the Patroni members of the city. */
     @ValidationRule(

@@ -53,9 +53,14 @@ import java.util.List;
         message = "rpo must be more than zero: replication between cities is asynchronous; 10s is usual")
 @ValidationRule(
         value =
-                "duration(self.lease.duration) >= duration(self.lease.renewEvery) + duration(self.lease.margin) + duration(self.patroni.retryTimeout)",
+                "has(self.cloudNativePG) || duration(self.lease.duration) >= duration(self.lease.renewEvery) + duration(self.lease.margin) + duration(self.patroni.retryTimeout)",
         message =
                 "lease.duration is shorter than Patroni's timing allows: it must be at least lease.renewEvery + lease.margin + patroni.retryTimeout, so that a stall which Patroni rides out doesn't cost the city its primacy")
+@ValidationRule(
+        value =
+                "!has(self.cloudNativePG) || duration(self.lease.duration) >= duration(self.lease.renewEvery) + duration(self.lease.margin) + duration(self.cloudNativePG.retryTimeout)",
+        message =
+                "lease.duration must be at least lease.renewEvery + lease.margin + cloudNativePG.retryTimeout: raise it, or lower the others")
 @ValidationRule(
         value =
                 "duration(self.patroni.ttl) >= duration(self.patroni.loopWait) + duration(self.patroni.retryTimeout) + duration(self.patroni.retryTimeout)",
@@ -131,6 +136,10 @@ public record FailoverPolicySpec(
         @JsonPropertyDescription(
                 "The timing that Patroni is configured with in every city. A city whose Patroni is slower than this is reported and may not hold primacy, for its fence would be later than others count on.")
         PatroniTiming patroni,
+
+        @JsonPropertyDescription(
+                "For cities that run CloudNativePG: the timing of their fencing agents. It takes the place of patroni. Left out: a retryTimeout of 5s.")
+        AgentTiming cloudNativePG,
 
         @Default("{}") @JsonPropertyDescription("When the old primary counts as certainly fenced.")
         PolicyFence fence,

@@ -30,14 +30,11 @@ public final class Doctor {
                         facts.operator().judged("operator", Doctor::operator),
                         facts.rights().judged("operator's rights", RightsChecks::rights),
                         facts.guard().judged("fence", Doctor::guard),
-                        MakerChecks.of(facts.owner()),
                         conditions(facts),
-                        facts.settings()
-                                .judged("Patroni's settings", settings -> PatroniChecks.settings(settings, facts)),
-                        facts.members().judged("members", members -> PatroniChecks.members(members)),
+                        facts.cloudNativePg()
+                                .map(cluster -> ofCloudNativePg(cluster, facts))
+                                .orElseGet(() -> ofPatroni(facts)),
                         NameChecks.of(facts, others),
-                        DatabaseChecks.of(facts),
-                        facts.guards().judged("guards", guards -> GuardChecks.of(guards, facts.owner())),
                         facts.members()
                                 .judged(
                                         "placement",
@@ -51,10 +48,6 @@ public final class Doctor {
                         facts.unlabelled().judged("Secrets' purposes", SecretChecks::purposes),
                         systems(facts.systems()),
                         facts.succession().judged("succession", Doctor::succession),
-                        facts.skew()
-                                .judged(
-                                        "clocks",
-                                        skew -> clocks(skew, facts.timing().margin())),
                         facts.renewal().judged("quorum's latency", renewal -> renewal(renewal, facts)),
                         WayChecks.placeholders(facts.placeholders()),
                         facts.ofTwoCities().map(Doctor::twoCities).stream().toList(),
@@ -69,6 +62,31 @@ public final class Doctor {
                 .toList();
     }
 
+    private static List<Finding> ofPatroni(Facts facts) {
+        return Stream.of(
+                        MakerChecks.of(facts.owner()),
+                        facts.settings()
+                                .judged("Patroni's settings", settings -> PatroniChecks.settings(settings, facts)),
+                        facts.members().judged("members", members -> PatroniChecks.members(members)),
+                        DatabaseChecks.of(facts),
+                        facts.guards().judged("guards", guards -> GuardChecks.of(guards, facts.owner())),
+                        facts.skew()
+                                .judged(
+                                        "clocks",
+                                        skew -> clocks(skew, facts.timing().margin())))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** The operator compares the clocks itself, and tells that in the condition Fenced. */
+    private static List<Finding> ofCloudNativePg(Known<Facts.CloudNativePg> cluster, Facts facts) {
+        return Stream.of(
+                        cluster.judged("Cluster", CloudNativePgChecks::of),
+                        facts.members().judged("members", CloudNativePgChecks::instances))
+                .flatMap(List::stream)
+                .toList();
+    }
+
     private static List<Finding> operator(Facts.Operator operator) {
         String check = "operator";
         if (operator.ready() == 0) {
@@ -76,7 +94,7 @@ public final class Doctor {
                     Finding.fault(
                             check,
                             "no replica of the operator is ready: nobody renews the permit, and nobody takes over for this city",
-                            "kubectl logs deployment/siaga in the operator's namespace; it isn't ready while the quorum or a Patroni member can't be reached"));
+                            "kubectl logs deployment/siaga in the operator's namespace; it isn't ready while the quorum or a database member can't be reached"));
         }
         String why = ": one must go on renewing primacy while another is replaced";
         if (operator.wanted() < 2) {
@@ -96,7 +114,7 @@ public final class Doctor {
                 .map(Doctor::weak)
                 .toList();
         return findings.isEmpty()
-                ? List.of(Finding.good("fence", "the API server holds Patroni to the permit"))
+                ? List.of(Finding.good("fence", "the API server holds the database to the permit"))
                 : findings;
     }
 
@@ -116,14 +134,14 @@ public final class Doctor {
     private static Finding broken(GuardPart part, String how) {
         return Finding.fault(
                 "fence",
-                "the %s %s: the API server doesn't hold Patroni to the permit".formatted(part.name(), how),
+                "the %s %s: the API server doesn't hold the database to the permit".formatted(part.name(), how),
                 "a living operator puts it right within seconds; else " + INSTALL);
     }
 
     private static Finding awaited(String check) {
         return Finding.advice(
                 check,
-                "the API server holds Patroni to no permit yet: a dry run adopts no estate",
+                "the API server holds the database to no permit yet: a dry run adopts no estate",
                 "remove dryRun from the policy in every city once there is no fault");
     }
 

@@ -43,7 +43,16 @@ public record Facts(
         Known<Commits> commits,
         Known<Optional<LoadBalancer>> loadBalancer,
         List<String> placeholders,
-        Optional<Estate.Commits> ofTwoCities) {
+        Optional<Estate.Commits> ofTwoCities,
+        Optional<Known<CloudNativePg>> cloudNativePg) {
+
+    /**
+     * The city's Cluster, where CloudNativePG runs the database. Nothing of Patroni is judged then.
+     *
+     * @param unmet what it lacks, each with the remedy after a colon
+     * @param withoutAgent its instances that run no fencing agent
+     */
+    public record CloudNativePg(String cluster, List<String> unmet, List<String> withoutAgent) {}
 
     /**
      * The operator that made the Patroni cluster.
@@ -151,7 +160,7 @@ public record Facts(
     /** A Secret that the CityCluster names, which of the keys it must have are missing, and whether the operator may read it. */
     public record Credentials(String secret, Known<Optional<List<String>>> missing, Known<Boolean> granted) {}
 
-    /** The PodDisruptionBudgets that select the members. */
+    /** The PodDisruptionBudgets of the member that has most. Budgets that select different members do no harm. */
     public record Budget(List<String> names) {}
 
     /** A condition as its operator wrote it. */

@@ -17,6 +17,8 @@ import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.standby.BrokenMember;
 import dev.siaga.rules.failover.standby.CascadeRestart;
 import dev.siaga.rules.failover.standby.DiscardGate;
+import dev.siaga.rules.failover.standby.DivergedMember;
+import dev.siaga.rules.failover.standby.FencedPrimary;
 import dev.siaga.rules.failover.standby.Following;
 import dev.siaga.rules.failover.standby.Rejoin;
 import dev.siaga.rules.failover.standby.RemovedWal;
@@ -51,6 +53,8 @@ public final class FailoverDecider {
         return Fence.deleteUnfencedPods(s)
                 .map(decision -> new RuleResult(state, "delete-unfenced-pods", decision))
                 .orElseGet(() -> rules(s, state).apply(state))
+                // First, because the old primary must show its WAL before its city follows or is cloned.
+                .filtered(decision -> FencedPrimary.insteadOf(s, decision))
                 // No city replicates from a primary that hasn't shown the estate's database.
                 .filtered(decision -> UpstreamDown.unlessRisked(s, decision))
                 // Before the gate, so that a dry run makes no copies and asks for no approval.
@@ -127,6 +131,7 @@ public final class FailoverDecider {
                 // Repairs of single replicas are last: they can wait for a human, and writes don't depend on them.
                 .then("allow-rewind", () -> DiscardGate.waitingRewind(s))
                 .then("clone-broken-member", () -> BrokenMember.toClone(s, q))
+                .then("clone-diverged-replica", () -> DivergedMember.ofReplica(s))
                 .then("clone-replica-without-wal", () -> RemovedWal.ofReplica(s, q))
                 .otherwise("serve", () -> ServicesDown.serve(s, q, h));
     }
@@ -161,7 +166,8 @@ public final class FailoverDecider {
 
     /** Once the city follows, a fork can't be recognised any more. So everything that looks for one comes before. */
     private static Rules rejoining(Snapshot s, Reachable q, Holder h) {
-        return first("wait-for-new-primary", () -> Following.awaitPrimary(s, q, h))
+        return first("disconnect-from-old-primary", () -> FencedPrimary.disconnectStandby(s, q, h))
+                .then("wait-for-new-primary", () -> Following.awaitPrimary(s, q, h))
                 .then("clone-city-that-cannot-start", () -> StalledStart.toClone(s, q, h))
                 .then("wait-for-old-primary", () -> Rejoin.obstacle(s, q))
                 .then("clone-forked-city", () -> Rejoin.fork(s, q, h))
@@ -179,6 +185,7 @@ public final class FailoverDecider {
     private static Rules standby(Snapshot s, Reachable q, Holder h) {
         // To stream, a city needs data, then a leader, then its slot.
         return first("bootstrap-empty-city", () -> Rejoin.barren(s, h))
+                .then("clone-diverged-city", () -> DivergedMember.ofCity(s, h))
                 .then("choose-standby-leader", () -> StandbyLeader.missing(s))
                 .then("use-replication-slot", () -> StandbySlot.change(s, h))
                 // The city must be ready for a promotion before it repairs anything.
@@ -186,6 +193,7 @@ public final class FailoverDecider {
                 .then("open-writes", () -> ServicesDown.leftClosed(s))
                 .then("allow-rewind", () -> DiscardGate.waitingRewind(s))
                 .then("clone-broken-member", () -> BrokenMember.toClone(s, q))
+                .then("clone-diverged-replica", () -> DivergedMember.ofReplica(s))
                 // A clone of the city includes its replicas.
                 .then("clone-city-without-wal", () -> RemovedWal.ofCity(s, q, h))
                 .then("clone-replica-without-wal", () -> RemovedWal.ofReplica(s, q))

@@ -57,7 +57,8 @@ final class PauseAndDryRunFilter {
             case FailoverDecision.RecordSyncStandbys written ->
                 written.reason() == Reason.HOLDER_SUSPECTED ? another : written.reason() != Reason.COMMITS_AWAITED;
             case FailoverDecision.ReportFinalLsn _ -> another;
-            case FailoverDecision.StopReceiving _ -> true;
+            case FailoverDecision.StopReceiving stop ->
+                stop.reason() != Reason.FENCING && stop.reason() != Reason.REJOINING;
             default -> false;
         };
     }

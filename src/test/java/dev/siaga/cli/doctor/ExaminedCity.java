@@ -92,6 +92,7 @@ abstract class ExaminedCity {
                 Known.seen(commits),
                 Known.seen(loadBalancer),
                 placeholders,
+                Optional.empty(),
                 Optional.empty());
     }
 

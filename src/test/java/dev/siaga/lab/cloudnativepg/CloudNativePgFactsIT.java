@@ -74,7 +74,8 @@ class CloudNativePgFactsIT {
     static void startCity() throws IOException {
         var tools = Tools.variables(List.of(TOOL));
         city = SingleCity.startWithNodes(folder.resolve("run"), LabImages.withoutSiaga(TOOL), 2);
-        var operator = Template.read(FILES + "operator.yaml").overlay(folder.resolve("operator"), Map.of());
+        var operator = Template.read("src/test/resources/lab/maker/cloudnativepg/operator.yaml")
+                .overlay(folder.resolve("operator"), Map.of());
         Files.copy(
                 Path.of(tools.get("SIAGA_CLOUDNATIVEPG"), "releases/cnpg-1.31.0.yaml"),
                 operator.resolve("release.yaml"));

@@ -5,6 +5,7 @@ import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.DiscardPolicy;
+import dev.siaga.rules.failover.model.EngineTraits;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -65,6 +66,7 @@ public final class Given {
     private Optional<String> slot = Optional.empty();
     private boolean paused;
     private boolean witness;
+    private EngineTraits engine = PatroniTraits.TRAITS;
     private boolean dryRun;
     private Duration startingFor = Duration.ZERO;
     private boolean alwaysWaitForFence;
@@ -88,6 +90,11 @@ public final class Given {
     private Optional<City> lastHolder = Optional.of(JAKARTA);
 
     /** Surabaya is only the witness. */
+    public Given runBy(EngineTraits given) {
+        engine = given;
+        return this;
+    }
+
     public Given withWitness() {
         witness = true;
         return without(SURABAYA);
@@ -357,7 +364,7 @@ public final class Given {
                 Estate.Commits.ALONE,
                 alwaysWaitForFence,
                 DiscardPolicy.KEEP,
-                PatroniTraits.TRAITS,
+                engine,
                 Optional.of(SURABAYA).filter(_ -> witness));
         Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1), false))
                 .orElseGet(() -> new Quorum.Reachable(

@@ -151,7 +151,7 @@ public final class Fence {
      * What was started from then on got no leader lock and is no primary: by a Node's clock, which may be ahead by the margin, the API server had
      * certainly taken notice of the permit's end.
      */
-    static Instant harmlessFrom(Permit.Primary ended, Timing timing) {
+    public static Instant harmlessFrom(Permit.Primary ended, Timing timing) {
         return end(ended, timing).plus(ADMISSION_LAG).plus(timing.margin());
     }
 

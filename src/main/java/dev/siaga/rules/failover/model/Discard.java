@@ -63,7 +63,8 @@ public record Discard(Kind kind, String id, List<String> members, Instant olderT
         return switch (decision) {
             case Follow _ ->
                 Optional.of(names(beyondFork(s, last)))
-                        .filter(members -> !members.isEmpty())
+                        .filter(members ->
+                                !members.isEmpty() && s.estate().engine().rewinds())
                         .map(members -> of(s, last, Kind.REWIND, members, cause, ""));
             case AllowRewind rewind ->
                 Optional.of(of(s, last, Kind.REWIND_WITHOUT_COPY, List.of(rewind.member()), cause, rewind.id()));

@@ -1,6 +1,7 @@
 package dev.siaga.rules.failover.model;
 
 import dev.siaga.rules.words.City;
+import dev.siaga.rules.words.Longer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ public record Estate(
      */
     public Duration databaseDownAfter(int shortTerms) {
         Duration usual = timing.databaseDownAfter(shortTerms);
-        Duration soon = Timing.doubled(timing.suspectAfter(), shortTerms);
+        Duration soon = Timing.doubled(Longer.of(timing.suspectAfter(), engine.restartTimeout()), shortTerms);
         return commits.synchronous() && soon.compareTo(usual) < 0 ? soon : usual;
     }
 

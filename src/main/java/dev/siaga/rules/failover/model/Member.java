@@ -102,8 +102,8 @@ public sealed interface Member {
      * @param writes it answered as a primary all the same: the engine may notice late that it has started
      */
     record Stopped(String name, State state, String reported, Optional<Role> role, boolean writes) implements Member {
-        private static final Set<State> WITHOUT_A_DATABASE =
-                Set.of(State.STOPPED, State.CRASHED, State.START_FAILED, State.CLONING, State.INIT_FAILED);
+        private static final Set<State> WITHOUT_A_DATABASE = Set.of(
+                State.STOPPED, State.CRASHED, State.START_FAILED, State.CLONING, State.INIT_FAILED, State.DIVERGED);
         private static final Set<State> STARTING_SOON =
                 Set.of(State.STARTING, State.STOPPED, State.STOPPING, State.RESTARTING, State.CRASHED);
         private static final Set<State> BROKEN = Set.of(State.START_FAILED, State.CRASHED, State.UNRESPONSIVE);
@@ -188,6 +188,8 @@ public sealed interface Member {
         INIT_FAILED,
         /** It runs, but the engine can't query it. */
         UNRESPONSIVE,
+        /** It is a standby with WAL that its source doesn't have, and the engine doesn't rewind it. */
+        DIVERGED,
         OTHER
     }
 

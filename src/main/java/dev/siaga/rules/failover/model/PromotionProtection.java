@@ -12,6 +12,9 @@ public sealed interface PromotionProtection {
     /** A required watchdog resets the machine: Patroni feeds it only when it has renewed its lock. */
     record Watchdog() implements PromotionProtection {}
 
+    /** Siaga's fencing agent in each member's Pod ends it. */
+    record Agent() implements PromotionProtection {}
+
     /** The hook of the samples ends it when its lock went without a renewal for so long. */
     record Hook(Duration after) implements PromotionProtection {}
 

@@ -16,6 +16,7 @@ public enum Reason {
     CATCHING_UP(Event.NORMAL),
     DATABASE_DOWN(Event.WARNING),
     DISCARD_REFUSED(Event.WARNING),
+    DIVERGED(Event.WARNING),
     DRY_RUN(Event.WARNING),
     EPOCH_WON(Event.NORMAL),
     FENCE_UNSOUND(Event.WARNING),

@@ -116,6 +116,7 @@ public final class Rejoin {
         return switch (s.permit().lastKnown()) {
             case Permit.Primary ended ->
                 onOrBeyond(s, timelines(q).foreignAfter(ended.epoch()))
+                                || needsRewind(s, q) && !s.estate().engine().rewinds()
                         ? Optional.of(discard(s, q, h, ended))
                         : Optional.empty();
             case Permit.Standby standby when standby.epoch() < h.epoch() -> received(s, q, h, standby);
@@ -136,6 +137,10 @@ public final class Rejoin {
             case Permit.Standby standby when timelines.leftSince(standby.epoch(), h.city()) -> fork(s, q, h);
             default -> Optional.empty();
         };
+    }
+
+    private static boolean needsRewind(Snapshot s, Quorum.Reachable q) {
+        return divergence(s, q).filter(own -> own.atMost() > 0).isPresent();
     }
 
     private static FailoverDecision discard(Snapshot s, Quorum.Reachable q, Quorum.Holder h, Permit.Primary ended) {
@@ -236,7 +241,7 @@ public final class Rejoin {
                 until,
                 divergence,
                 Reason.FORKED,
-                "this city's log forked from that of %s under the same timeline number, which can't be rewound: its members are made anew"
+                "this city's log has forked from that of %s, and can't be rewound: its members are made anew"
                         .formatted(h.city()));
     }
 

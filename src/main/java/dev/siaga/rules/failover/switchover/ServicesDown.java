@@ -29,7 +29,7 @@ public final class ServicesDown {
 
     private static Optional<FailoverDecision> writes(
             Snapshot s, Quorum.Reachable q, Quorum.Holder h, Observation.Settings settings) {
-        boolean close = readOnly(s) && down(s, q);
+        boolean close = readOnly(s) && down(s, q) && s.estate().engine().closesWrites();
         return switch (settings.writes()) {
             case OPEN ->
                 close

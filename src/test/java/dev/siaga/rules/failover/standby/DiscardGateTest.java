@@ -49,6 +49,8 @@ class DiscardGateTest {
         CLONE_UNDER_WAY,
         FOLLOW_IN_CLONE,
         REPLICA_NOT_STARTING,
+        CLAIMS_OF_DIVERGED_CITY,
+        DIVERGED_REPLICA,
         REPLICA_WITHOUT_WAL;
 
         FailoverDecision decision() {
@@ -64,6 +66,8 @@ class DiscardGateTest {
                             "why");
                 case REWIND_WITHOUT_COPY -> new FailoverDecision.AllowRewind("a", "a-1", Reason.REJOINING, "why");
                 case CLAIMS_OF_FORK, CLONE_UNDER_WAY -> reclone(Reason.FORKED);
+                case CLAIMS_OF_DIVERGED_CITY -> reclone(Reason.DIVERGED);
+                case DIVERGED_REPLICA -> new FailoverDecision.Reinitialize("b", Reason.DIVERGED, "why");
                 case CLAIMS_WITHOUT_WAL -> reclone(Reason.WAL_REMOVED);
                 case CLAIMS_OF_STALLED_START -> reclone(Reason.START_FAILED);
                 case REPLICA_NOT_STARTING -> new FailoverDecision.Reinitialize("b", Reason.START_FAILED, "why");
@@ -98,6 +102,8 @@ class DiscardGateTest {
         CLONE_UNDER_WAY,         goes on,          AwaitingApproval, AwaitingApproval, goes on
         FOLLOW_IN_CLONE,         goes on,          AwaitingApproval, AwaitingApproval, goes on
         REPLICA_NOT_STARTING,    goes on,          AwaitingApproval, AwaitingApproval, goes on
+        CLAIMS_OF_DIVERGED_CITY, goes on,          AwaitingApproval, AwaitingApproval, goes on
+        DIVERGED_REPLICA,        goes on,          AwaitingApproval, AwaitingApproval, goes on
         REPLICA_WITHOUT_WAL,     goes on,          goes on,          AwaitingApproval, goes on
         """)
     void each_act_with_each_value_of_discard(Act act, String kept, String notKept, String ask, String delete) {

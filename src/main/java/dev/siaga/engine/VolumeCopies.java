@@ -1,4 +1,4 @@
-package dev.siaga.patroni;
+package dev.siaga.engine;
 
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.estate.EstateRuntime;
@@ -21,11 +21,12 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Keeps the data of a claim that is to be deleted: in its volume if that is retained, and else in a VolumeSnapshot. */
-final class VolumeCopies {
+public final class VolumeCopies {
     private static final Duration KEPT = Duration.ofDays(7);
 
     /** A snapshot controller reports on a new VolumeSnapshot long before this. */
@@ -37,14 +38,14 @@ final class VolumeCopies {
 
     private final KubernetesClient client;
 
-    VolumeCopies(KubernetesClient client) {
+    public VolumeCopies(KubernetesClient client) {
         this.client = client;
     }
 
     /** @param make whether a VolumeSnapshot may be created, and the copy be put into the status */
-    Copy of(EstateRuntime estate, String member, PersistentVolumeClaim claim, boolean make) {
+    public Copy of(EstateRuntime estate, String member, PersistentVolumeClaim claim, boolean make) {
         String name = claim.getMetadata().getName();
-        if (claim.getSpec().getVolumeName() == null || DataClaims.going(claim)) {
+        if (claim.getSpec().getVolumeName() == null || claim.isMarkedForDeletion()) {
             return Copy.ASSURED; // it has never had data, or its deletion can't be taken back
         }
         if (retained(claim)) {
@@ -89,7 +90,7 @@ final class VolumeCopies {
         }
         Instant created = Instant.parse(snapshot.getMetadata().getCreationTimestamp());
         note(estate, KeptCopy.SNAPSHOT, name, member, created, Optional.of(created.plus(KEPT)));
-        if (DataClaims.going(snapshot)
+        if (snapshot.isMarkedForDeletion()
                 || !claimName.equals(snapshot.get("spec", "source", "persistentVolumeClaimName"))) {
             return impossible(
                     claimName, "the VolumeSnapshot %s is being deleted, or is of another claim".formatted(name));
@@ -146,8 +147,31 @@ final class VolumeCopies {
         return estate.permit() instanceof Permit.Recloning begun ? begun.epoch() : estate.highestEpoch();
     }
 
+    /** Deletes the snapshots that have expired, and forgets each copy that is gone. The guards remove their WAL themselves. */
+    public void expire(EstateRuntime estate) {
+        for (KeptCopy copy : estate.affairs().storage().copies()) {
+            boolean expired = copy.expiresAt() != null
+                    && Instant.parse(copy.expiresAt()).isBefore(estate.clock().now());
+            if (expired && copy.kind().equals(KeptCopy.SNAPSHOT)) {
+                deleteSnapshot(estate, copy.name());
+            }
+            if (expired || !copy.kind().equals(KeptCopy.WAL) && !exists(estate, copy)) {
+                estate.affairs().storage().removed(copy);
+            }
+        }
+    }
+
+    /** The worst of them. */
+    public static Copy all(List<Copy> copies) {
+        return copies.stream()
+                .filter(Copy.Impossible.class::isInstance)
+                .findFirst()
+                .or(() -> copies.stream().filter(Copy.Pending.class::isInstance).findFirst())
+                .orElse(Copy.ASSURED);
+    }
+
     /** Deletes a VolumeSnapshot that has expired. One whose label somebody has taken off stays. */
-    void deleteSnapshot(EstateRuntime estate, String name) {
+    private void deleteSnapshot(EstateRuntime estate, String name) {
         Optional.ofNullable(snapshots(estate).withName(name).get())
                 .filter(snapshot -> estate.key()
                         .policy()
@@ -155,7 +179,7 @@ final class VolumeCopies {
                 .ifPresent(snapshot -> new SameObject<>(client, snapshot, PLURAL).delete());
     }
 
-    boolean exists(EstateRuntime estate, KeptCopy copy) {
+    private boolean exists(EstateRuntime estate, KeptCopy copy) {
         return (copy.kind().equals(KeptCopy.SNAPSHOT)
                         ? snapshots(estate).withName(copy.name()).get()
                         : client.persistentVolumes().withName(copy.name()).get())

@@ -1,4 +1,4 @@
-package dev.siaga.patroni;
+package dev.siaga.engine;
 
 import dev.siaga.rules.failover.fencing.LivenessProbe;
 import io.fabric8.kubernetes.api.model.Container;
@@ -9,34 +9,35 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Probe;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Reads from a member's Pod how its kubelet finds out that Patroni is frozen: only a question to Patroni's own port can tell. */
-final class MemberProbes {
+/** Reads from a member's Pod how its kubelet finds out that the program which stops the primary is frozen: only a request to its own port can tell. */
+public final class MemberProbes {
     private MemberProbes() {}
 
-    static Optional<LivenessProbe> of(Pod pod, int patroniPort) {
+    public static Optional<LivenessProbe> of(Pod pod, int asked) {
         long podGrace = Optional.ofNullable(pod.getSpec().getTerminationGracePeriodSeconds())
                 .orElse(30L);
-        return pod.getSpec().getContainers().stream()
-                .filter(container -> asksPatroni(container, patroniPort))
+        return Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
+                .filter(container -> asks(container, asked))
                 .map(container -> probe(container, podGrace))
                 .findFirst();
     }
 
-    private static boolean asksPatroni(Container container, int patroniPort) {
+    private static boolean asks(Container container, int asked) {
         return Optional.ofNullable(container.getLivenessProbe())
                 .map(Probe::getHttpGet)
                 .map(HTTPGetAction::getPort)
-                .filter(port -> leadsTo(port, container, patroniPort))
+                .filter(port -> leadsTo(port, container, asked))
                 .isPresent();
     }
 
-    private static boolean leadsTo(IntOrString port, Container container, int patroniPort) {
+    private static boolean leadsTo(IntOrString port, Container container, int asked) {
         return port.getIntVal() != null
-                ? port.getIntVal() == patroniPort
+                ? port.getIntVal() == asked
                 : container.getPorts().stream()
                         .filter(named -> port.getStrVal().equals(named.getName()))
-                        .anyMatch(named -> named.getContainerPort() == patroniPort);
+                        .anyMatch(named -> named.getContainerPort() == asked);
     }
 
     private static LivenessProbe probe(Container container, long podGrace) {

@@ -1,4 +1,4 @@
-package dev.siaga.patroni;
+package dev.siaga.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,0 +1,13 @@
+package dev.siaga.adapter.cloudnativepg;
+
+import io.quarkus.rest.client.reactive.Url;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
+
+/** One client serves all agents: each request names its whole address. */
+@Path("")
+interface AgentApi {
+    @GET
+    Response get(@Url String address);
+}

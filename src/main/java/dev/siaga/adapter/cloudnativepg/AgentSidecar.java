@@ -1,0 +1,40 @@
+package dev.siaga.adapter.cloudnativepg;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.time.Duration;
+
+/** The JSON patch by which CloudNativePG adds the fencing agent to the Pod of each instance. */
+public final class AgentSidecar {
+    public static final String ANNOTATION = "cnpg.io/podPatch";
+
+    /**
+     * As an init container that restarts, it runs before PostgreSQL starts and until that has ended. PGAPPNAME makes a
+     * designated primary stream under its Pod's name.
+     */
+    private static final String PATCH = """
+            [{"op": "add", "path": "/spec/shareProcessNamespace", "value": true},
+             {"op": "add", "path": "/spec/containers/0/env/-", "value": {"name": "PGAPPNAME", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}},
+             {"op": "add", "path": "/spec/initContainers/-", "value": {
+               "name": "%1$s", "image": %2$s, "imagePullPolicy": "IfNotPresent", "restartPolicy": "Always",
+               "args": ["agent", "--retry-timeout=%3$ds"],
+               "env": [{"name": "CLUSTER_NAME", "valueFrom": {"fieldRef": {"fieldPath": "metadata.labels['cnpg.io/cluster']"}}},
+                       {"name": "POD_NAME", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}},
+                       {"name": "POD_UID", "valueFrom": {"fieldRef": {"fieldPath": "metadata.uid"}}}],
+               "startupProbe": {"httpGet": {"path": "/liveness", "port": %4$d}, "periodSeconds": 1, "failureThreshold": 120},
+               "livenessProbe": {"httpGet": {"path": "/liveness", "port": %4$d}, "periodSeconds": 1, "timeoutSeconds": 1, "failureThreshold": 3,
+                                 "terminationGracePeriodSeconds": 1},
+               "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}, "limits": {"memory": "256Mi"}},
+               "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}},
+               "volumeMounts": [{"name": "pgdata", "mountPath": "/var/lib/postgresql/data", "readOnly": true},
+                                {"name": "scratch-data", "mountPath": "/controller", "readOnly": true},
+                                {"name": "kube-api-access", "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount", "readOnly": true}]}}]
+            """;
+
+    private AgentSidecar() {}
+
+    /** @param image Siaga's own */
+    public static String patch(String image, Duration retryTimeout) {
+        return PATCH.formatted(
+                AgentStatus.CONTAINER, TextNode.valueOf(image), retryTimeout.toSeconds(), AgentStatus.PORT);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.siaga.adapter.cloudnativepg;
+
+import dev.siaga.adapter.wire.Fields;
+import dev.siaga.adapter.wire.MalformedAnswer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * What the fencing agent reports of its instance.
+ *
+ * @param standby whether the data directory has {@code standby.signal}
+ * @param promoting whether PostgreSQL was told to promote, and is still in recovery
+ * @param permitted whether the agent lets the instance be primary now
+ * @param database the last answer of PostgreSQL. It is current only in the state {@link State#RUNNING}
+ */
+public record AgentStatus(
+        String podUid,
+        State state,
+        boolean standby,
+        boolean promoting,
+        boolean permitted,
+        Duration retryTimeout,
+        Instant clock,
+        Optional<DatabaseStatus> database) {
+    public static final int PORT = 8018;
+    public static final String CONTAINER = "siaga-agent";
+
+    public enum State {
+        NO_DATA,
+        STOPPED,
+        STARTING,
+        RUNNING,
+        UNRESPONSIVE,
+        STOPPING
+    }
+
+    public static AgentStatus parse(Fields answer) {
+        String state = answer.text("state").orElse("");
+        return new AgentStatus(
+                answer.text("podUid").orElse(""),
+                Arrays.stream(State.values())
+                        .filter(known -> known.name().equals(state))
+                        .findFirst()
+                        .orElseThrow(() -> new MalformedAnswer("no known state")),
+                answer.flag("standby"),
+                answer.flag("promoting"),
+                answer.flag("permitted"),
+                Duration.ofMillis(required(answer, "retryTimeoutMillis")),
+                Instant.ofEpochMilli(required(answer, "clockMillis")),
+                answer.object("database").map(DatabaseStatus::parse));
+    }
+
+    static long required(Fields answer, String name) {
+        return answer.number(name).stream()
+                .filter(number -> number >= 0)
+                .findFirst()
+                .orElseThrow(() -> new MalformedAnswer("no " + name));
+    }
+
+    /** Empty unless PostgreSQL has answered just now. */
+    public Optional<DatabaseStatus> running() {
+        return database.filter(_ -> state == State.RUNNING);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.siaga.agent;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.siaga.adapter.wire.Fields;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Asks PostgreSQL for what {@code DatabaseStatus} holds. One thread uses it at a time. */
+final class DatabaseQuery {
+    private static final String STATUS = """
+            WITH wal AS (
+              SELECT min(substr(name, 9)) FILTER (WHERE name ~ '^[0-9A-F]{24}$') AS oldest,
+                     max(name) FILTER (WHERE name ~ '^[0-9A-F]{8}[.]history$') AS history
+              FROM pg_ls_dir('pg_wal') name
+            ), now AS MATERIALIZED (
+              SELECT pg_is_in_recovery() AS recovery, pg_last_wal_replay_lsn() AS replayed, pg_last_wal_receive_lsn() AS received,
+                     (SELECT received_tli FROM pg_stat_wal_receiver WHERE status = 'streaming') AS streamed
+            )
+            SELECT json_build_object(
+              'systemIdentifier', (SELECT system_identifier::text FROM pg_control_system()),
+              'startedAt', pg_postmaster_start_time(),
+              'timeline', CASE WHEN recovery THEN streamed
+                               ELSE ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint END,
+              'position', CASE WHEN recovery THEN greatest(received, replayed) ELSE pg_current_wal_flush_lsn() END - '0/0',
+              'history', pg_read_file('pg_wal/' || history),
+              'historyTimeline', ('x' || left(history, 8))::bit(32)::bigint,
+              'oldestWal', (('x' || left(oldest, 8))::bit(32)::bigint << 32)
+                + ('x' || right(oldest, 8))::bit(32)::bigint * pg_size_bytes(current_setting('wal_segment_size')),
+              'synchronousCommit', current_setting('synchronous_commit'),
+              'synchronousStandbyNames', current_setting('synchronous_standby_names'),
+              'senders', (SELECT json_agg(json_build_object('name', application_name, 'streaming', state = 'streaming',
+                                                            'synchronous', sync_state <> 'async'))
+                          FROM pg_stat_replication WHERE state IN ('catchup', 'streaming', 'stopping')),
+              'standby', CASE WHEN recovery THEN json_build_object(
+                'replayed', replayed - '0/0',
+                'reportsReceived', received IS NOT NULL,
+                'replayPaused', pg_is_wal_replay_paused(),
+                'streaming', streamed IS NOT NULL,
+                'receiverRuns', EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver'),
+                'disconnectMarker', CASE WHEN current_setting('primary_conninfo') LIKE '%host=''127.0.0.1''%'
+                                         THEN current_setting('siaga.disconnected', true) END,
+                'lastCommitMillis', (extract(epoch FROM pg_last_xact_replay_timestamp()) * 1000)::bigint) END)
+            FROM wal, now""";
+
+    private final Path socket;
+    private Optional<LocalSession> session = Optional.empty();
+
+    DatabaseQuery(Path socket) {
+        this.socket = socket;
+    }
+
+    ObjectNode ask() throws IOException {
+        ObjectNode status = (ObjectNode) Fields.tree(text().getBytes(StandardCharsets.UTF_8));
+        if (status.path("timeline").isNull()) {
+            // SQL tells only the timeline of a standby's last restartpoint, which can be minutes old.
+            try (var replication = new LocalSession(socket, true)) {
+                status.put(
+                        "timeline",
+                        Long.parseLong(replication.ask("IDENTIFY_SYSTEM").get(1)));
+            } catch (IOException _) {
+                // No WAL sender is free. The timeline stays unknown, so the city is no candidate.
+            }
+        }
+        return status;
+    }
+
+    /** PostgreSQL may have ended a session that was kept, so a failure on that one gets a second try. */
+    private String text() throws IOException {
+        boolean kept = session.isPresent();
+        try {
+            if (!kept) {
+                session = Optional.of(new LocalSession(socket, false));
+            }
+            return session.get().ask(STATUS).getFirst();
+        } catch (IOException e) {
+            disconnect();
+            if (kept && !Thread.currentThread().isInterrupted()) {
+                return text();
+            }
+            throw e;
+        }
+    }
+
+    void disconnect() {
+        session.ifPresent(LocalSession::close);
+        session = Optional.empty();
+    }
+}

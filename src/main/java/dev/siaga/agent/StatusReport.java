@@ -1,0 +1,98 @@
+package dev.siaga.agent;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.siaga.adapter.cloudnativepg.AgentStatus.State;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Writes what {@code AgentStatus} reads. */
+final class StatusReport {
+    /** Shorter than the operator waits, so that it can tell a frozen PostgreSQL from a silent agent. */
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
+
+    private final AgentSettings settings;
+    private final PodProcesses processes;
+    private final PrimaryFence fence;
+    private final Permission permission;
+    private final DatabaseQuery query;
+    private final ExecutorService queries = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("query").factory());
+    private final ChangeLog failures = new ChangeLog();
+    private volatile Optional<ObjectNode> lastAnswer = Optional.empty();
+
+    StatusReport(AgentSettings settings, PodProcesses processes, PrimaryFence fence, Permission permission) {
+        this.settings = settings;
+        this.processes = processes;
+        this.fence = fence;
+        this.permission = permission;
+        this.query = new DatabaseQuery(settings.socket());
+    }
+
+    /** The permission is read first, and the files last: then no promotion slips between what is reported. */
+    ObjectNode now() throws InterruptedException {
+        ObjectNode status = JsonNodeFactory.instance
+                .objectNode()
+                .put("podUid", settings.podUid())
+                .put("retryTimeoutMillis", settings.retryTimeout().toMillis())
+                .put("permitted", permission.holdsAt(System.nanoTime()));
+        Optional<ObjectNode> answer = running() ? ask() : Optional.empty();
+        State state = answer.isPresent() ? State.RUNNING : withoutAnswer();
+        Optional<ObjectNode> last = answer.or(() -> lastAnswer).filter(_ -> state != State.NO_DATA);
+        lastAnswer = last;
+        last.ifPresent(database -> status.set("database", database));
+        return status.put("state", state.name())
+                .put("promoting", fence.promoting())
+                .put("standby", fence.standby())
+                .put("clockMillis", System.currentTimeMillis());
+    }
+
+    private boolean running() {
+        boolean ready =
+                postmaster().filter(found -> found.status().equals("ready")).isPresent();
+        if (!ready) {
+            queries.execute(query::disconnect);
+        }
+        return ready;
+    }
+
+    private Optional<Postmaster> postmaster() {
+        return Postmaster.of(settings.data(), processes).filter(Postmaster::reachable);
+    }
+
+    private State withoutAnswer() {
+        // A base backup writes this file last.
+        if (!Files.exists(settings.data().resolve("global/pg_control"))) {
+            return State.NO_DATA;
+        }
+        return postmaster()
+                .map(found -> switch (found.status()) {
+                    case "ready" -> State.UNRESPONSIVE;
+                    case "stopping" -> State.STOPPING;
+                    default -> State.STARTING;
+                })
+                .orElse(State.STOPPED);
+    }
+
+    private Optional<ObjectNode> ask() throws InterruptedException {
+        Future<ObjectNode> answer = queries.submit(query::ask);
+        try {
+            ObjectNode database = answer.get(QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            failures.say("PostgreSQL answers.");
+            return Optional.of(database);
+        } catch (ExecutionException e) {
+            failures.say("PostgreSQL can't be queried: " + e.getCause().getMessage());
+        } catch (TimeoutException _) {
+            answer.cancel(true);
+            failures.say("PostgreSQL doesn't answer in time.");
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,66 @@
+package dev.siaga.cloudnativepg;
+
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.LocalCity;
+import dev.siaga.estate.Remembered;
+import dev.siaga.operator.Refusal;
+import dev.siaga.rules.words.Shortened;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Whether Siaga can change the Cluster. Nobody can while CloudNativePG's operator is down, because its webhooks don't
+ * answer. Such a city could win an epoch and not be promoted, so it is no candidate.
+ */
+final class ChangeCheck {
+    private static final Duration EVERY = Duration.ofSeconds(10);
+    private static final Duration AFTER_REFUSAL = Duration.ofSeconds(2);
+
+    private final Clusters clusters;
+    private final Remembered<AtomicLong> dueAt =
+            new Remembered<>(estate -> new AtomicLong(estate.clock().nanoTime()));
+
+    ChangeCheck(Clusters clusters) {
+        this.clusters = clusters;
+    }
+
+    boolean due(EstateRuntime estate) {
+        return !estate.stopped() && estate.clock().nanoTime() - dueAt.of(estate).get() >= 0;
+    }
+
+    /** After a real change was refused. */
+    void soon(EstateRuntime estate) {
+        dueAt.of(estate).set(estate.clock().nanoTime());
+    }
+
+    void attempt(EstateRuntime estate) {
+        Duration next = AFTER_REFUSAL;
+        try {
+            clusters.tryChange(estate.local());
+            estate.affairs().admitted(Optional.empty(), Optional.empty());
+            next = EVERY;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() > 0) { // without an answer nothing is known
+                estate.affairs().admitted(Optional.of(refusal(estate.local(), e)), Optional.empty());
+            }
+        }
+        dueAt.of(estate).set(estate.clock().nanoTime() + next.toNanos());
+    }
+
+    private static String refusal(LocalCity city, KubernetesClientException e) {
+        return switch (e.getCode()) {
+            case HttpURLConnection.HTTP_NOT_FOUND ->
+                "there is no Cluster %s of CloudNativePG in this namespace: create it, or correct spec.cloudNativePG.cluster"
+                        .formatted(city.scope());
+            case HttpURLConnection.HTTP_FORBIDDEN ->
+                "Siaga may not change the Cluster %s: install the component cloudnativepg, and bind its ClusterRole siaga-cloudnativepg in this namespace (docs/cloudnativepg.md)"
+                        .formatted(city.scope());
+            default ->
+                "the Cluster %s can't be changed: check that CloudNativePG's operator runs (%s)"
+                        .formatted(city.scope(), Shortened.to(200, Refusal.words(e)));
+        };
+    }
+}

@@ -1,0 +1,112 @@
+package dev.siaga.cloudnativepg;
+
+import dev.siaga.adapter.cloudnativepg.ClusterState;
+import dev.siaga.engine.Engine;
+import dev.siaga.engine.Order;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.LocalCity;
+import dev.siaga.estate.TrafficPlan.Check;
+import dev.siaga.rules.failover.model.Discard;
+import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.Storage;
+import dev.siaga.rules.failover.model.TimelineHistory;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.smallrye.common.annotation.Identifier;
+import jakarta.inject.Singleton;
+import java.security.cert.Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** CloudNativePG, with Siaga's fencing agent in the Pod of each instance. */
+@Singleton
+@Identifier("cloudnativepg")
+public class CloudNativePgEngine implements Engine {
+    private final Clusters clusters;
+    private final Instances instances;
+    private final ClusterPoller poller;
+    private final ClusterCloning cloning;
+    private final ClusterOrders orders;
+    private final List<Check> checks;
+
+    public CloudNativePgEngine(Clusters clusters, Instances instances, ClusterPoller poller, ClusterCloning cloning) {
+        this.clusters = clusters;
+        this.instances = instances;
+        this.poller = poller;
+        this.cloning = cloning;
+        var check = new ChangeCheck(clusters);
+        this.orders = new ClusterOrders(clusters, instances, poller, cloning, check);
+        this.checks = List.of(new Check("asking whether the Cluster can be changed", check::due, check::attempt));
+    }
+
+    @Override
+    public void poll(EstateRuntime estate) {
+        poller.poll(estate);
+    }
+
+    @Override
+    public boolean pollCanWait(EstateRuntime estate) {
+        return false;
+    }
+
+    @Override
+    public List<Check> checks() {
+        return checks;
+    }
+
+    @Override
+    public Optional<String> execute(EstateRuntime estate, Order order) {
+        return orders.execute(estate, order);
+    }
+
+    @Override
+    public Optional<List<Pod>> pods(LocalCity city) {
+        return instances.pods(city);
+    }
+
+    @Override
+    public Map<String, String> selector(LocalCity city) {
+        return Instances.selector(city);
+    }
+
+    @Override
+    public boolean configuredAsStandby(LocalCity city) {
+        return clusters.read(city).filter(ClusterState::replica).isPresent();
+    }
+
+    @Override
+    public boolean configuredAsPrimary(LocalCity city) {
+        return clusters.read(city).filter(cluster -> !cluster.replica()).isPresent();
+    }
+
+    @Override
+    public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean copy) {
+        return cloning.inspect(estate, discard, copy);
+    }
+
+    @Override
+    public void readCopies(EstateRuntime estate) {
+        // Nothing is rewound, so the instances keep no copies of WAL.
+    }
+
+    @Override
+    public void expireCopies(EstateRuntime estate) {
+        cloning.expireCopies(estate);
+    }
+
+    /** An old primary starts as a standby without writing anything, so its position is the exact end of its WAL. */
+    @Override
+    public Divergence refine(EstateRuntime estate, Divergence shown) {
+        return shown;
+    }
+
+    @Override
+    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<Certificate> certificates(LocalCity city) {
+        return List.of();
+    }
+}

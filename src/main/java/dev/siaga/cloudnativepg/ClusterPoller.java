@@ -1,0 +1,225 @@
+package dev.siaga.cloudnativepg;
+
+import dev.siaga.adapter.cloudnativepg.AgentClient;
+import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
+import dev.siaga.adapter.cloudnativepg.ClusterRequirements;
+import dev.siaga.adapter.cloudnativepg.ClusterState;
+import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
+import dev.siaga.city.CityNodes;
+import dev.siaga.engine.MemberProbes;
+import dev.siaga.engine.Polls;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.LocalCity;
+import dev.siaga.estate.Remembered;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Timing;
+import dev.siaga.rules.words.Longer;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Polls a city's Cluster and its instances. The Cluster is read first: then a replica cluster whose instances are all in
+ * recovery proves that none of them will be promoted.
+ */
+@Singleton
+public class ClusterPoller {
+    private final Clusters clusters;
+    private final Instances instances;
+    private final CityNodes nodes;
+    private final ExecutorService threads;
+    private final Remembered<AtomicBoolean> promoting = new Remembered<>(_ -> new AtomicBoolean());
+
+    @Inject
+    ClusterPoller(Clusters clusters, Instances instances, CityNodes nodes) {
+        this(clusters, instances, nodes, Executors.newVirtualThreadPerTaskExecutor());
+    }
+
+    public ClusterPoller(Clusters clusters, Instances instances, CityNodes nodes, ExecutorService threads) {
+        this.clusters = clusters;
+        this.instances = instances;
+        this.nodes = nodes;
+        this.threads = threads;
+    }
+
+    /** Nothing was seen while it isn't known which instances there are. */
+    void poll(EstateRuntime estate) {
+        Instant at = estate.clock().now();
+        long number = estate.looks().begin();
+        Optional<ClusterState> cluster = read(estate.local());
+        Optional<List<Pod>> pods = instances.pods(estate.local());
+        if (pods.isEmpty()) {
+            return;
+        }
+        List<InstanceReport> reports = askAll(estate, cluster, pods.get());
+        if (!estate.looks().newest(number)) {
+            return;
+        }
+        List<Member> members = members(estate, cluster, reports);
+        Duration skew = reports.stream().map(InstanceReport::skew).reduce(Duration.ZERO, Longer::of);
+        Optional<Observation.Settings> settings = cluster.map(known -> settings(estate, known, reports, skew));
+        Optional<InstanceReport> primary =
+                reports.stream().filter(report -> report.member().writes()).findFirst();
+        Optional<DatabaseStatus> written = primary.flatMap(InstanceReport::database);
+
+        written.ifPresent(database ->
+                estate.streams().commits().polled(primary.get().member().name(), database.commits()));
+        cluster.ifPresent(known -> promoting.of(estate).set(known.promoting()));
+        estate.timeline().began(written.flatMap(DatabaseStatus::beginning));
+        estate.looks()
+                .probed(pods.get().stream()
+                        .map(pod -> MemberProbes.of(pod, AgentStatus.PORT))
+                        .toList());
+        settings.ifPresent(known -> estate.affairs().engineFault(fault(estate, cluster.get(), pods.get(), known)));
+        estate.observed(new Observation.Observed(at, members, settings, Polls.primaryMissing(estate, members)));
+        if (cluster.isPresent()
+                && written.filter(database -> usesNames(cluster.get(), database))
+                        .isPresent()) {
+            estate.streams().namesLoaded();
+        }
+        Stalls.update(estate, cluster, reports);
+        nodes.placement(estate.local(), pods.get(), members).ifPresent(estate.affairs()::placed);
+    }
+
+    /** Whether the last poll found reconciliation still switched off for a promotion. */
+    boolean promoting(EstateRuntime estate) {
+        return promoting.of(estate).get();
+    }
+
+    static boolean usesNames(ClusterState cluster, DatabaseStatus database) {
+        return cluster.syncStandbys()
+                .names()
+                .filter(database.commits().standbyNames()::equals)
+                .isPresent();
+    }
+
+    /** {@link ChangeCheck} reports why it can't be read. The instances must be polled all the same. */
+    private Optional<ClusterState> read(LocalCity city) {
+        try {
+            return clusters.read(city);
+        } catch (KubernetesClientException _) {
+            return Optional.empty();
+        }
+    }
+
+    private List<InstanceReport> askAll(EstateRuntime estate, Optional<ClusterState> cluster, List<Pod> pods) {
+        List<Future<InstanceReport>> asked = pods.stream()
+                .map(pod -> threads.submit(() -> ask(estate, cluster, pod)))
+                .toList();
+        List<InstanceReport> reports = new ArrayList<>();
+        for (int i = 0; i < pods.size(); i++) {
+            try {
+                reports.add(asked.get(i).get());
+            } catch (ExecutionException e) {
+                reports.add(InstanceReport.silent(pods.get(i), String.valueOf(e.getCause()), false));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                reports.add(InstanceReport.silent(pods.get(i), "interrupted", true));
+            }
+        }
+        return reports;
+    }
+
+    private InstanceReport ask(EstateRuntime estate, Optional<ClusterState> cluster, Pod pod) {
+        String name = pod.getMetadata().getName();
+        BooleanSupplier stalled = estate.clock().stallsWithin(AgentClient.TIMEOUT);
+        Consumer<Member> olderData = Polls.olderDataCheck(estate);
+        Instant before = estate.clock().now();
+        boolean permitted = estate.permit() instanceof Permit.Primary permit
+                && !permit.endedAt(before)
+                && permit.member().filter(only -> !only.equals(name)).isEmpty();
+        try {
+            AgentStatus status = instances.status(pod, permitted);
+            Member member = InstanceReport.member(estate, cluster, pod, status);
+            olderData.accept(member);
+            status.running()
+                    .ifPresent(database -> database.standby()
+                            .ifPresent(standby -> estate.looks()
+                                    .starts()
+                                    .replay()
+                                    .answered(
+                                            name,
+                                            Optional.of(database.startedAt()),
+                                            database.position(),
+                                            standby.reportsReceived(),
+                                            standby.replayPaused())));
+            return new InstanceReport(
+                    member,
+                    Optional.of(status),
+                    Polls.skew(before, status.clock(), estate.clock().now()));
+        } catch (IOException e) {
+            return InstanceReport.silent(pod, e.getMessage(), stalled.getAsBoolean());
+        }
+    }
+
+    private List<Member> members(EstateRuntime estate, Optional<ClusterState> cluster, List<InstanceReport> reports) {
+        List<Member> members =
+                new ArrayList<>(reports.stream().map(InstanceReport::member).toList());
+        if (members.isEmpty() && cluster.filter(ClusterState::empty).isPresent()) {
+            members.add(new Member.Empty(cluster.get().name()));
+        }
+        if (estate.permit() instanceof Permit.Primary) {
+            members.addAll(instances.vanished(estate.local()));
+        }
+        return members;
+    }
+
+    /** An agent that is silent may be as slow as the policy allows, so the fence grace is never shorter than the policy's. */
+    private static Observation.Settings settings(
+            EstateRuntime estate, ClusterState cluster, List<InstanceReport> reports, Duration skew) {
+        Duration retryTimeout = reports.stream()
+                .flatMap(report -> report.status().stream())
+                .map(AgentStatus::retryTimeout)
+                .reduce(estate.estate().timing().lock().retryTimeout(), Longer::of);
+        return new Observation.Settings(
+                CloudNativePgTraits.timing(retryTimeout),
+                cluster.suspended(),
+                false,
+                cluster.source()
+                        .map(_ -> new Observation.Following(
+                                cluster.sourceEntry().flatMap(ClusterState.External::address), Optional.empty())),
+                skew,
+                Optional.empty(),
+                Observation.Writes.OPEN,
+                cluster.syncStandbys());
+    }
+
+    private static Optional<String> fault(
+            EstateRuntime estate, ClusterState cluster, List<Pod> pods, Observation.Settings settings) {
+        Timing timing = estate.estate().timing();
+        Optional<Pod> unfenced =
+                pods.stream().filter(pod -> !Instances.hasAgent(pod)).findFirst();
+        if (unfenced.isPresent()) {
+            return Optional.of(
+                    "%s runs no fencing agent, so nothing stops it: add the annotation cnpg.io/podPatch that kubectl siaga init prints, then run kubectl cnpg restart %s"
+                            .formatted(unfenced.get().getMetadata().getName(), cluster.name()));
+        }
+        if (settings.timing().slowerThan(timing.lock())) {
+            return Optional.of(
+                    "a fencing agent's --retry-timeout is longer than the policy's cloudNativePG.retryTimeout: lower it, or raise that in the policy of every city");
+        }
+        if (settings.clockSkew().compareTo(timing.margin()) > 0) {
+            return Optional.of(
+                    "the clock of an instance differs from the operator's by more than lease.margin: synchronise the Nodes' clocks");
+        }
+        return ClusterRequirements.unmet(cluster, estate.estate(), estate.self()).stream()
+                .findFirst();
+    }
+}

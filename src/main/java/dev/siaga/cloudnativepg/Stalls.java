@@ -1,0 +1,70 @@
+package dev.siaga.cloudnativepg;
+
+import dev.siaga.adapter.cloudnativepg.ClusterState;
+import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
+import dev.siaga.engine.Polls;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Stall;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds a designated primary that receives no WAL, and whether the primary city still has what it needs. Replicas inside
+ * a city have slots of CloudNativePG, and are its business.
+ */
+final class Stalls {
+    private Stalls() {}
+
+    static void update(EstateRuntime estate, Optional<ClusterState> cluster, List<InstanceReport> reports) {
+        if (cluster.isEmpty() || estate.permit() instanceof Permit.Recloning) {
+            return; // what was seen last tells why the city is cloned
+        }
+        estate.affairs()
+                .keepsWal(reports.stream()
+                        .filter(report -> report.member().writes())
+                        .flatMap(report -> report.database().stream())
+                        .findFirst()
+                        .flatMap(DatabaseStatus::oldestWal)
+                        .filter(oldest -> estate.reading().beacons().values().stream()
+                                .anyMatch(city -> oldest.aheadOf(city.position()) > 0)));
+
+        Optional<InstanceReport> leader = reports.stream()
+                .filter(report -> report.member().running(Member.Role.STANDBY_LEADER)
+                        && cluster.get().replica())
+                .findFirst();
+        Optional<Stall.Place> place = leader.flatMap(report -> place(estate, cluster.get(), report));
+        // A human who delays or pauses a replay wants the old data, for example to rescue rows from it.
+        boolean wanted = cluster.get().delayed()
+                || reports.stream()
+                        .flatMap(report -> report.database().flatMap(DatabaseStatus::standby).stream())
+                        .anyMatch(DatabaseStatus.Standby::replayPaused);
+        Optional<Stall.Place> removed = place.filter(at -> !wanted
+                && Polls.oldestWalOfPrimary(
+                                estate, estate.snapshot(estate.clock().now()))
+                        .filter(oldest -> oldest.aheadOf(at.position()) > 0)
+                        .isPresent());
+        estate.streams()
+                .stalls()
+                .seen(place.stream().toList(), removed.map(Set::of).orElse(Set.of()));
+    }
+
+    /** Each vain try looks like a stream for a moment. So a stall ends only when the instance has received something. */
+    private static Optional<Stall.Place> place(EstateRuntime estate, ClusterState cluster, InstanceReport leader) {
+        DatabaseStatus database = leader.database().orElseThrow();
+        String name = leader.member().name();
+        var place = new Stall.Place(
+                name,
+                database.position(),
+                name,
+                estate.permit().epoch(),
+                cluster.sourceEntry().filter(ClusterState.External::archive).isPresent()
+                        ? Stall.Kind.RESTORES
+                        : Stall.Kind.RUNS);
+        boolean known =
+                estate.streams().stalls().stalls().stream().map(Stall::place).anyMatch(place::equals);
+        return Optional.of(place).filter(_ -> known || !database.streaming());
+    }
+}

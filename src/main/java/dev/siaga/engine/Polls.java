@@ -1,0 +1,66 @@
+package dev.siaga.engine;
+
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.rules.failover.eligibility.OlderData;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.watch.CityFindings;
+import dev.siaga.rules.words.Longer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What each engine makes of its members' answers in the same way. */
+public final class Polls {
+    private Polls() {}
+
+    /** For how long the city has had no primary. A city that stands by lacks what it must have when none of its members runs. */
+    public static Duration primaryMissing(EstateRuntime estate, List<Member> seen) {
+        boolean present = seen.stream().anyMatch(Member::writes)
+                || seen.stream().anyMatch(Member.Running.class::isInstance)
+                        && !(estate.permit() instanceof Permit.Primary);
+        return !present && seen.stream().anyMatch(Member::missedInStall)
+                ? estate.looks().primaryUnknown()
+                : estate.looks().primaryMissing(present);
+    }
+
+    /** Call it before the request, and give it the answer: a member is compared with what it had reported before it was asked. */
+    public static Consumer<Member> olderDataCheck(EstateRuntime estate) {
+        // In a pause a human may restore a backup on purpose.
+        Optional<EpochRecord> held = estate.reading()
+                .heldBy(estate.self())
+                .filter(_ -> !estate.estate().paused());
+        return member -> {
+            if (member instanceof Member.Running running
+                    && held.filter(before -> OlderData.shownBy(running, before)).isPresent()) {
+                estate.looks().starts().showsOlderData(running.name());
+            }
+        };
+    }
+
+    /** The answer was given between our two readings, and its clock may be cut to the second: what is left beyond that is certain. */
+    public static Duration skew(Instant before, Instant clock, Instant after) {
+        Duration behind = Duration.between(clock.plusSeconds(1), before);
+        Duration ahead = Duration.between(after, clock);
+        Duration most = Longer.of(behind, ahead);
+        return most.isNegative() ? Duration.ZERO : most;
+    }
+
+    /** From where on the primary city has WAL. Empty while its database isn't reached: the city couldn't try, nor be cloned from there. */
+    public static Optional<Lsn> oldestWalOfPrimary(EstateRuntime estate, Snapshot s) {
+        return s.quorum() instanceof Quorum.Reachable q && q.holderWrites()
+                ? q.holder()
+                        .map(Quorum.Holder::city)
+                        .filter(estate.ways()::there)
+                        .map(estate.reading().findings()::get)
+                        .flatMap(CityFindings::walFrom)
+                        .map(Lsn::new)
+                : Optional.empty();
+    }
+}

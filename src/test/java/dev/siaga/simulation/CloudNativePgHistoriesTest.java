@@ -1,0 +1,74 @@
+package dev.siaga.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.siaga.rules.failover.model.Estate;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The same decisions, with a model of CloudNativePG and of the fencing agent. */
+class CloudNativePgHistoriesTest {
+
+    @BeforeAll
+    static void failovers_are_not_told_in_the_log() {
+        java.util.logging.Logger.getLogger("dev.siaga").setLevel(java.util.logging.Level.OFF);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Estate.Commits.class)
+    void histories_hold_every_invariant(Estate.Commits commits) {
+        for (long seed = 0; seed < 40; seed++) {
+            assertHolds(seed, 3, commits);
+        }
+        for (long seed = 0; seed < 10; seed++) {
+            assertHolds(seed, 2, commits);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # CloudNativePG has chosen another instance than the permit names
+            260,   ALONE
+            # the only instance is a fenced primary, and the others wait to hear what it has
+            353,   WAIT
+            603,   WAIT_OR_DEGRADE
+            # the old primary starts in recovery, and sends its fork to a city that still follows it
+            7522,  ALONE
+            18431, WAIT_OR_DEGRADE
+            """)
+    void a_history_that_needs_a_rule_of_its_own_holds(long seed, Estate.Commits commits) {
+        assertHolds(seed, 3, commits);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Mutant.class,
+            names = {"NO_AGENT", "AGENT_WITHOUT_TIMEOUT"})
+    void a_broken_agent_is_caught(Mutant mutant) {
+        List<Fault> faults = Histories.faults("CITY_CUT_OFF API_DOWN");
+
+        assertEquals(Optional.empty(), broken(3, 3, Estate.Commits.ALONE, Mutant.NONE, faults));
+        assertInstanceOf(
+                Witness.Violation.class,
+                broken(3, 3, Estate.Commits.ALONE, mutant, faults).orElseThrow());
+    }
+
+    private static void assertHolds(long seed, int cities, Estate.Commits commits) {
+        List<Fault> faults = SimEngine.CLOUDNATIVEPG.faults();
+        assertEquals(
+                Optional.empty(),
+                broken(seed, cities, commits, Mutant.NONE, faults),
+                Replay.command(seed, cities, commits, SimEngine.CLOUDNATIVEPG, Mutant.NONE, faults));
+    }
+
+    private static Optional<Throwable> broken(
+            long seed, int cities, Estate.Commits commits, Mutant mutant, List<Fault> faults) {
+        return History.play(seed, new SimEstate(seed, cities, commits, SimEngine.CLOUDNATIVEPG, mutant, null), faults)
+                .broken();
+    }
+}

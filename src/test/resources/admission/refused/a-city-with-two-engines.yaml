@@ -1,0 +1,8 @@
+# expect: set exactly one of patroni and cloudNativePG
+apiVersion: siaga.dev/v1alpha1
+kind: CityCluster
+metadata: {name: jakarta}
+spec:
+  patroni: {scope: orders-db}
+  cloudNativePG: {cluster: orders-db}
+  streaming: {host: 10.10.254.10}

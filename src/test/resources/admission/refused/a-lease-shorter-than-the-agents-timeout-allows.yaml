@@ -1,0 +1,9 @@
+# expect: lease.renewEvery + lease.margin + cloudNativePG.retryTimeout
+apiVersion: siaga.dev/v1alpha1
+kind: FailoverPolicy
+metadata: {name: orders}
+spec:
+  cities: [jakarta, bandung, surabaya]
+  preferredPrimary: jakarta
+  lease: {duration: 8s, renewEvery: 2s, margin: 2s}
+  cloudNativePG: {}
