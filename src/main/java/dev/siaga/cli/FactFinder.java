@@ -91,19 +91,16 @@ final class FactFinder {
         var rights = new OperatorRights(cluster, operators);
         Known<List<Pod>> pods = known(patroni::members);
         List<Pod> members = pods instanceof Known.Seen<List<Pod>>(List<Pod> seen) ? seen : List.of();
+        Facts.Owner owner = local.cloudNativePg()
+                ? ClusterObjects.owner()
+                : OwnerFacts.of(
+                        cluster, local, members, usable.estate().timing().lock(), slots().values());
         return new Facts(
                 city,
                 usable.estate().timing(),
                 usable.estate().commits().synchronous(),
                 local.postgresSecret().isPresent(),
-                local.cloudNativePg()
-                        ? ClusterObjects.owner()
-                        : OwnerFacts.of(
-                                cluster,
-                                local,
-                                members,
-                                usable.estate().timing().lock(),
-                                slots().values()),
+                owner,
                 known(() -> operator(operators)),
                 known(() -> rights.facts(local.cloudNativePg())),
                 known(() -> new GuardSight(cluster)
@@ -142,7 +139,10 @@ final class FactFinder {
                         .map(_ -> usable.estate().commits()),
                 Optional.of(local)
                         .filter(LocalCity::cloudNativePg)
-                        .map(_ -> known(() -> ClusterObjects.facts(cluster, local, usable.estate(), new City(city)))));
+                        .map(_ -> known(() -> ClusterObjects.facts(cluster, local, usable.estate(), new City(city)))),
+                new Facts.Failover(
+                        usable.estate().alwaysWaitForFence(),
+                        !usable.estate().engine().overwritesSyncStandbyNames(owner.name())));
     }
 
     static <T> Known<T> known(Supplier<T> question) {

@@ -34,6 +34,7 @@ public final class Doctor {
                         facts.cloudNativePg()
                                 .map(cluster -> ofCloudNativePg(cluster, facts))
                                 .orElseGet(() -> ofPatroni(facts)),
+                        List.of(OutageCheck.of(facts)),
                         NameChecks.of(facts, others),
                         facts.members()
                                 .judged(

@@ -44,7 +44,10 @@ public record Facts(
         Known<Optional<LoadBalancer>> loadBalancer,
         List<String> placeholders,
         Optional<Estate.Commits> ofTwoCities,
-        Optional<Known<CloudNativePg>> cloudNativePg) {
+        Optional<Known<CloudNativePg>> cloudNativePg,
+        Failover failover) {
+    /** @param canBeSynchronous false where the database's operator would undo synchronous replication */
+    public record Failover(boolean alwaysWaitsForFence, boolean canBeSynchronous) {}
 
     /**
      * The city's Cluster, where CloudNativePG runs the database. Nothing of Patroni is judged then.

@@ -53,6 +53,7 @@ abstract class ExaminedCity {
     Facts.Guards guards = new Facts.Guards(true, true, false, List.of(), List.of());
     Optional<Facts.LoadBalancer> loadBalancer = Optional.empty();
     List<String> placeholders = List.of();
+    Facts.Failover failover = new Facts.Failover(false, true);
     boolean commitsWait;
     boolean logsIn = true;
     List<Facts> others = List.of();
@@ -93,7 +94,8 @@ abstract class ExaminedCity {
                 Known.seen(loadBalancer),
                 placeholders,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                failover);
     }
 
     static Facts.Commits commits(String... silent) {

@@ -46,8 +46,11 @@ public record Timing(
      * a frozen machine within the lock's ttl. While the engine's timing is unknown, the slowest allowed one counts.
      */
     public Duration fenceGrace(Observation observation) {
-        LockTiming actual =
-                observation.settings().map(Observation.Settings::timing).orElse(lock);
+        return fenceGrace(
+                observation.settings().map(Observation.Settings::timing).orElse(lock));
+    }
+
+    public Duration fenceGrace(LockTiming actual) {
         return watchdogRequired ? actual.ttl() : actual.demotesWithin().plus(stopMargin);
     }
 

@@ -12,6 +12,7 @@ import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Streams;
 import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.sync.IncompleteSyncQuorum;
 import dev.siaga.rules.failover.sync.SyncFailover;
 import dev.siaga.rules.words.City;
@@ -35,6 +36,11 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
 
     /** By then every fence is certain and every right of way is over. */
     private static final Duration LATER = Duration.ofDays(1);
+
+    /** How long a synchronous failover takes, which doesn't wait for the fence. */
+    public static Duration withoutFence(Timing timing) {
+        return timing.suspectAfter().plus(TAKE_OVER);
+    }
 
     /** One for each city in policy order, and one for the witness; empty while the quorum can't be asked or nobody has held primacy yet. */
     public static List<Forecast> of(Snapshot s) {
@@ -84,7 +90,7 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
         boolean stoppedReceiving = SyncFailover.couldBeCertain(s.estate(), last, answering);
         boolean awaited = s.estate().commits().synchronous() && answering.size() < living.size();
         Duration within = stoppedReceiving && !s.estate().alwaysWaitForFence()
-                ? s.estate().timing().suspectAfter().plus(TAKE_OVER)
+                ? withoutFence(s.estate().timing())
                 : s.estate().timing().lease().plus(awaited ? IncompleteSyncQuorum.timeout(s, last) : last.fenceGrace());
         living.replaceAll((_, said) -> answered(said, last));
         // Who has sealed itself off is ranked like anybody else: what commits waited for stops nobody then.
