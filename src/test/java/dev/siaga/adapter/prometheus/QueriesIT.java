@@ -46,9 +46,11 @@ class QueriesIT {
                 page.set("four_times_total", 4000);
                 page.set("bad_total", 100);
                 page.set("all_total", 1000);
-                await().atMost(SOON)
-                        .until(() ->
-                                counts(read(access, counters, Instant.now())).total() >= 1000);
+                // A scrape may come between two changes or two queries, and then the bad events exceed the total.
+                await().atMost(SOON).untilAsserted(() -> {
+                    Counts seen = counts(read(access, counters, Instant.now()));
+                    assertTrue(seen.total() >= 1000 && seen.bad() >= 100);
+                });
                 Instant now = Instant.now();
                 await().atMost(SOON)
                         .until(() -> reader.ask(access, "max(timestamp(up))", Instant.now())
