@@ -5,4 +5,4 @@ spec:
   cities: [jakarta, bandung, surabaya]
   preferredPrimary: jakarta
   lease: {duration: 9s, renewEvery: 2s, margin: 2s}
-  cloudNativePG: {}
+  cloudNativePG: {retryTimeout: 5s}

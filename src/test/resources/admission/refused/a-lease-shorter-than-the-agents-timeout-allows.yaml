@@ -6,4 +6,4 @@ spec:
   cities: [jakarta, bandung, surabaya]
   preferredPrimary: jakarta
   lease: {duration: 8s, renewEvery: 2s, margin: 2s}
-  cloudNativePG: {}
+  cloudNativePG: {retryTimeout: 5s}
