@@ -202,19 +202,22 @@ class EtcdClientIT {
     @Test
     void aStalledMemberCostsOneAttemptAndIsThenAvoided() {
         ThreeMembers.running().pause(0);
-        // The stalled member may have been the leader, and an election can take several rounds.
-        awaitAnswerOf(1);
-        awaitAnswerOf(2);
+
+        // While the others elect a leader they answer nobody. So each try has a new client, which asks the stalled one.
+        await().atMost(PATIENCE.multipliedBy(2)).untilAsserted(() -> {
+            EtcdClient fresh = clientOf(0, 1, 2);
+            Duration first = timeOfRange(fresh);
+            Duration second = timeOfRange(fresh);
+
+            assertTrue(first.compareTo(Duration.ofSeconds(4)) < 0, "first call took " + first);
+            assertTrue(second.compareTo(settings.attempt()) < 0, "second call took " + second);
+        });
+    }
+
+    private Duration timeOfRange(EtcdClient asked) {
         long start = System.nanoTime();
-
-        awaitRange(client);
-        Duration first = Duration.ofNanos(System.nanoTime() - start);
-        start = System.nanoTime();
-        answered(client.range(key, Duration.ofSeconds(1)));
-        Duration second = Duration.ofNanos(System.nanoTime() - start);
-
-        assertTrue(first.compareTo(Duration.ofSeconds(4)) < 0, "first call took " + first);
-        assertTrue(second.compareTo(settings.attempt()) < 0, "second call took " + second);
+        assertInstanceOf(Answered.class, asked.range(key, WITHIN));
+        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     @Test
