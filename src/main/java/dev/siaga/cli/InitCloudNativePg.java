@@ -36,6 +36,11 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                 #   1. Install Siaga's component cloudnativepg.
                 #   2. Patch each city's Cluster with what this command prints if you add --cluster-patch=CITY.
                 #   3. Run kubectl cnpg restart, so that the instances get the fencing agent.
+                # With GitOps, keep spec.paused and spec.switchover of the FailoverPolicy out of Git. For Argo CD, add to the Application:
+                #   ignoreDifferences:
+                #     - {group: siaga.dev, kind: FailoverPolicy, jsonPointers: [/metadata/finalizers]}
+                #     - {group: postgresql.cnpg.io, kind: Cluster, jsonPointers: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected]}
+                #   syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}
                 %sapiVersion: siaga.dev/v1alpha1
                 kind: FailoverPolicy
                 metadata: {name: %s, namespace: %s}

@@ -26,6 +26,7 @@ class InitCloudNativePgTest {
 
         assertTrue(manifests.contains("preferredPrimary: bandung"), manifests);
         assertTrue(manifests.contains("cluster: db-surabaya"), manifests);
+        assertTrue(manifests.contains("kind: Cluster, jsonPointers: [/spec/replica"), manifests);
         assertFalse(manifests.contains("CHANGE-ME"), manifests);
     }
 
