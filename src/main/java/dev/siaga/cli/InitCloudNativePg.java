@@ -41,37 +41,31 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                 #     - {group: siaga.dev, kind: FailoverPolicy, jsonPointers: [/metadata/finalizers]}
                 #     - {group: postgresql.cnpg.io, kind: Cluster, jsonPointers: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected]}
                 #   syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}
-                %sapiVersion: siaga.dev/v1alpha1
-                kind: FailoverPolicy
-                metadata: {name: %s, namespace: %s}
-                spec:
-                  cities: [%s]
-                  preferredPrimary: %s
-                  rto: 3m
-                  rpo: 10s
-                  onRpoBreach: Hold # rather no writes than losing more than rpo; Promote for the other way round
-                  lease: {duration: 10s, renewEvery: 2s, margin: 2s}
-                  cloudNativePG: {retryTimeout: %ds} # the same as the agents' --retry-timeout
-                  dryRun: true # says what it would do; remove it in every city once kubectl siaga doctor finds no fault
-                %s%s%s---
+                %s%s%s%s%s---
                 # Lets the operator change the Cluster.
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: RoleBinding
-                metadata: {name: siaga-cloudnativepg, namespace: %3$s}
+                metadata: {name: siaga-cloudnativepg, namespace: %s}
                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: siaga-cloudnativepg}
                 subjects:
-                  - {kind: ServiceAccount, name: siaga, namespace: %10$s}
+                  - {kind: ServiceAccount, name: siaga, namespace: %s}
                 """.formatted(
                 notes.stream().map(note -> "# " + Words.printable(note) + "\n").collect(Collectors.joining()),
-                estate,
-                namespace,
-                String.join(", ", cities),
-                InitManifests.primary(
-                        cities, found.keySet(), city -> !found.get(city).state().replica()),
-                CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT.toSeconds(),
+                InitManifests.policy(
+                        estate,
+                        namespace,
+                        cities,
+                        InitManifests.primary(
+                                cities,
+                                found.keySet(),
+                                city -> !found.get(city).state().replica()),
+                        "lease: {duration: 10s, renewEvery: 2s, margin: 2s}",
+                        "cloudNativePG: {retryTimeout: %ds} # the same as the agents' --retry-timeout"
+                                .formatted(CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT.toSeconds())),
                 witness.map(InitManifests::witness).orElse(""),
                 cities.stream().map(city -> cityCluster(city, namespace)).collect(Collectors.joining()),
                 InitManifests.rights(namespace, operators),
+                namespace,
                 operators);
     }
 

@@ -119,6 +119,22 @@ final class InitManifests {
             String estate, String namespace, List<String> cities, String primary, Timing.LockTiming timing) {
         long lease =
                 Math.max(LEASE, RENEW_EVERY + MARGIN + timing.retryTimeout().toSeconds());
+        return policy(
+                estate,
+                namespace,
+                cities,
+                primary,
+                "lease: {duration: %ds, renewEvery: %ds, margin: %ds}".formatted(lease, RENEW_EVERY, MARGIN),
+                "patroni: {ttl: %ds, loopWait: %ds, retryTimeout: %ds} # the slowest that was found"
+                        .formatted(
+                                timing.ttl().toSeconds(),
+                                timing.loopWait().toSeconds(),
+                                timing.retryTimeout().toSeconds()));
+    }
+
+    /** The lines for the lease and for the engine's timing are all that differs between the engines. */
+    static String policy(
+            String estate, String namespace, List<String> cities, String primary, String lease, String timing) {
         return """
                 apiVersion: siaga.dev/v1alpha1
                 kind: FailoverPolicy
@@ -129,20 +145,10 @@ final class InitManifests {
                   rto: 3m
                   rpo: 10s
                   onRpoBreach: Hold # rather no writes than losing more than rpo; Promote for the other way round
-                  lease: {duration: %ds, renewEvery: %ds, margin: %ds}
-                  patroni: {ttl: %ds, loopWait: %ds, retryTimeout: %ds} # the slowest that was found
+                  %s
+                  %s
                   dryRun: true # says what it would do; remove it in every city once kubectl siaga doctor finds no fault
-                """.formatted(
-                        estate,
-                        namespace,
-                        String.join(", ", cities),
-                        primary,
-                        lease,
-                        RENEW_EVERY,
-                        MARGIN,
-                        timing.ttl().toSeconds(),
-                        timing.loopWait().toSeconds(),
-                        timing.retryTimeout().toSeconds());
+                """.formatted(estate, namespace, String.join(", ", cities), primary, lease, timing);
     }
 
     static String witness(String name) {
