@@ -41,10 +41,10 @@ class StallWatcher implements Watcher {
 
     @Override
     public void look(EstateRuntime estate, CityClusterSpec city) {
-        Snapshot s = estate.snapshot(estate.clock().now());
         if (estate.local().cloudNativePg()) {
             return;
         }
+        Snapshot s = estate.snapshot(estate.clock().now());
         if (s.permit() instanceof Permit.Recloning) {
             return; // what was seen last tells why
         }
