@@ -21,6 +21,7 @@
     <archunit.version>1.5.0</archunit.version>
     <cyclonedx.version>2.9.1</cyclonedx.version>
     <greenmail.version>2.1.8</greenmail.version>
+    <hikari.version>7.0.2</hikari.version>
     <selenium.version>4.38.0</selenium.version>
     <axe-core.version>4.11.0</axe-core.version>
     <prometheus-metrics.version>1.4.1</prometheus-metrics.version>
@@ -151,6 +152,12 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>${hikari.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- What PostgreSQL's driver is annotated with: Error Prone reads it. -->

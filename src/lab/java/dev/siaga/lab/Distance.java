@@ -3,6 +3,8 @@ package dev.siaga.lab;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
@@ -22,6 +24,7 @@ public final class Distance implements AutoCloseable {
     private final Map<Integer, Tunnel> tunnels;
     private final List<City> cities;
     private final long oneWayNanos;
+    private final Set<Tunnel> unplugged = ConcurrentHashMap.newKeySet();
 
     private Distance(List<City> cities, Duration thereAndBack) {
         this.cities = List.copyOf(cities);
@@ -37,6 +40,11 @@ public final class Distance implements AutoCloseable {
         return distance;
     }
 
+    /** Nothing leaves this city any more. Call it before a power cut: the tunnel would tell peers of each process that dies. */
+    public void unplug(City city) {
+        unplugged.add(tunnels.get(city.number()));
+    }
+
     /** The device is made here and moved: the program that holds it stays outside of the city. */
     private static Tunnel tunnel(City city) {
         var name = "far" + city.number();
@@ -50,7 +58,9 @@ public final class Distance implements AutoCloseable {
         var under = new LinkedBlockingQueue<Packet>();
         Thread.ofPlatform().daemon().start(() -> {
             for (var bytes = from.read(); bytes.length > 0; bytes = from.read()) {
-                under.add(new Packet(bytes, System.nanoTime() + oneWayNanos));
+                if (!unplugged.contains(from)) {
+                    under.add(new Packet(bytes, System.nanoTime() + oneWayNanos));
+                }
             }
             under.add(new Packet(new byte[0], 0));
         });

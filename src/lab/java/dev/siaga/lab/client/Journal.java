@@ -67,6 +67,11 @@ public record Journal(List<Attempt> attempts) {
                 attempts.stream().filter(attempt -> attempt.sent() >= from).toList());
     }
 
+    /** When each row was acknowledged. */
+    public List<Instant> commits() {
+        return accepted().stream().map(Attempt::answeredAt).toList();
+    }
+
     /** The longest time between two acknowledged rows. */
     public Duration longestOutage() {
         var done = accepted().stream().mapToLong(Attempt::done).toArray();

@@ -17,9 +17,10 @@ public record Writer(String city, int number, int rowsPerSecond, Path journal) {
     private static final int ITS_TURN = -10;
 
     static final long NUMBERS_OF_A_CITY = 100_000_000_000_000_000L;
-    private static final Session.Statements STATEMENTS = new Session.Statements(
-            "INSERT INTO orders (client, id) VALUES (?, ?) RETURNING host(inet_server_addr())",
-            "SELECT at FROM orders WHERE client = ? AND id = ?");
+    static final String INSERT = "INSERT INTO orders (client, id) VALUES (?, ?) RETURNING host(inet_server_addr())";
+
+    private static final Session.Statements STATEMENTS =
+            new Session.Statements(INSERT, "SELECT at FROM orders WHERE client = ? AND id = ?");
 
     /** From the first four words of a command line: city, its number, rows per second, journal. */
     public static Writer of(String... arguments) {
@@ -29,7 +30,7 @@ public record Writer(String city, int number, int rowsPerSecond, Path journal) {
 
     /** Writes along a route until the process is killed; throws only when the journal can't be written. */
     public void run(Route route) throws IOException {
-        var id = number * NUMBERS_OF_A_CITY + System.currentTimeMillis() * 1_000;
+        var id = firstId();
         var period = 1_000_000_000L / rowsPerSecond;
         try (var log = AttemptLog.append(journal);
                 var session = new Session(city, "orders-rw." + city, route, TIMEOUT_SECONDS, STATEMENTS)) {
@@ -47,5 +48,9 @@ public record Writer(String city, int number, int rowsPerSecond, Path journal) {
                 LockSupport.parkNanos(next - System.nanoTime());
             }
         }
+    }
+
+    long firstId() {
+        return number * NUMBERS_OF_A_CITY + System.currentTimeMillis() * 1_000;
     }
 }

@@ -4,6 +4,7 @@ import dev.siaga.lab.City;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** One of the estates that are measured against each other: how it is put under load, moved by hand and waited for. */
 sealed interface BenchContender {
@@ -16,6 +17,12 @@ sealed interface BenchContender {
     String name();
 
     Databases databases();
+
+    /** Whether commits wait for another city. */
+    boolean commitsWait();
+
+    /** How a client in a city finds the primary, as the last arguments of {@link LoadMain}. */
+    List<String> route(City city);
 
     /** Makes it ready to be measured, once it is whole. */
     default void begin() {}
@@ -56,6 +63,11 @@ sealed interface BenchContender {
         }
 
         @Override
+        public List<String> route(City city) {
+            return List.of(running.estate().writeAddress(city).orElseThrow());
+        }
+
+        @Override
         public Judges underLoad(Path folder) throws IOException {
             var judges = running.underLoad(folder, ROWS_PER_SECOND).judges();
             judges.commitsWait(commitsWait);
@@ -92,6 +104,11 @@ sealed interface BenchContender {
         @Override
         public Databases databases() {
             return estate;
+        }
+
+        @Override
+        public List<String> route(City city) {
+            return estate.memberFiles();
         }
 
         @Override

@@ -33,6 +33,11 @@ record BenchFigures(BenchScenario scenario, List<BenchTrial> trials) {
         return spread(BenchTrial::longestOutage).median();
     }
 
+    /** Until the clients had 90 % of their throughput back. */
+    Spread throughputBack() {
+        return spread(BenchTrial::reducedThroughput);
+    }
+
     /** Over all trials. */
     long lostRows() {
         return trials.stream().mapToLong(BenchTrial::lostRows).sum();

@@ -3,15 +3,18 @@ package dev.siaga.lab.estate;
 import static org.awaitility.Awaitility.await;
 
 import dev.siaga.lab.City;
+import dev.siaga.lab.Distance;
 import dev.siaga.lab.Layout;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
+import dev.siaga.lab.Strain;
 import dev.siaga.lab.client.Journal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,7 @@ import java.util.function.Predicate;
 /**
  * {@code make bench-failover}: every fault on Siaga's estate, whose commits wait for other cities or don't, and on a Patroni cluster stretched over the same three
  * cities, in turns, so many rounds. Both stand all the time; only the one that is measured has clients. Arguments: run folder, rounds,
- * and which scenarios to play if not all.
+ * the load, pgbench's rate (0: find it), and which scenarios to play if not all.
  */
 public final class BenchMain {
     private static final Duration PATIENCE = Duration.ofSeconds(150);
@@ -35,9 +38,16 @@ public final class BenchMain {
     private final Progress progress;
     private final List<BenchScenario> scenarios;
     private final List<BenchContender> contenders;
+    private final BenchLoad load;
     private final Map<Series, List<BenchTrial>> trials = new HashMap<>();
 
-    private BenchMain(Path run, Progress progress, List<BenchScenario> scenarios, List<BenchContender> contenders) {
+    private BenchMain(
+            Path run,
+            Progress progress,
+            List<BenchScenario> scenarios,
+            List<BenchContender> contenders,
+            BenchLoad load) {
+        this.load = load;
         this.run = run;
         this.progress = progress;
         this.scenarios = scenarios;
@@ -49,31 +59,46 @@ public final class BenchMain {
         Program.end(() -> measure(
                 Path.of(args[0]).toAbsolutePath(),
                 Integer.parseInt(args[1]),
-                BenchScenario.named(List.of(args).subList(2, args.length))));
+                usesPgbench(args[2]),
+                Integer.parseInt(args[3]),
+                BenchScenario.named(List.of(args).subList(4, args.length))));
     }
 
-    private static boolean measure(Path run, int rounds, List<BenchScenario> scenarios) throws Exception {
+    private static boolean usesPgbench(String load) {
+        return switch (load) {
+            case "pgbench" -> true;
+            case "" -> false;
+            default -> throw new IllegalArgumentException("LOAD must be pgbench, or be left out, not " + load);
+        };
+    }
+
+    private static boolean measure(Path run, int rounds, boolean pgbench, int rate, List<BenchScenario> scenarios)
+            throws Exception {
         var progress = Progress.printing();
+        Strain.ofMachine(); // it samples from the first call on
         // Patroni alone has no user there, and shares the quorum. One operator in each city: elsewhere its replicas
         // have processors of their own.
         try (var running = RunningEstate.start(
                         run, Layout.THREE.withoutQuorumUsers().withOperators(1), progress);
                 var stretched = StretchedEstate.deploy(running.lab(), progress)) {
             running.judges().close(); // each trial brings its own
+            var asynchronous = new BenchContender.Siaga(running, false);
+            var synchronous = new BenchContender.Siaga(running, true);
+            var patroni = new BenchContender.Stretched(running, stretched, false);
+            BenchLoad load = new BenchLoad.Light();
+            if (pgbench) {
+                var setup = new PgbenchSetup(run, progress);
+                setup.prepare(asynchronous);
+                setup.prepare(patroni);
+                load = new BenchLoad.Heavy(rate > 0 ? rate : setup.highestRate(synchronous));
+            }
             running.policies().change("{\"spec\": {\"databaseDownAfter\": \"" + DATABASE_DOWN_AFTER + "\"}}");
-            var bench = new BenchMain(
-                    run,
-                    progress,
-                    scenarios,
-                    List.of(
-                            new BenchContender.Siaga(running, false),
-                            new BenchContender.Siaga(running, true),
-                            new BenchContender.Stretched(running, stretched, false)));
+            var bench = new BenchMain(run, progress, scenarios, List.of(asynchronous, synchronous, patroni), load);
             bench.rounds(rounds);
-            new CommitCosts(run, progress)
-                    .measure(
-                            new BenchContender.Siaga(running, true),
-                            new BenchContender.Stretched(running, stretched, true));
+            if (!pgbench) {
+                new CommitCosts(run, progress)
+                        .measure(synchronous, new BenchContender.Stretched(running, stretched, true));
+            }
             return bench.report();
         }
     }
@@ -101,11 +126,15 @@ public final class BenchMain {
         var primary = contender.settle();
         var other = RunningEstate.except(primary).get(round % 2);
         var folder = run.resolve("trials").resolve(round + "-" + scenario.title() + "-" + contender.name());
-        try (var judges = contender.underLoad(folder);
+        var distance = load.distance();
+        try (var judges = load.start(contender, folder);
                 var _ = new Narrator(contender.databases(), progress)) {
             awaitJournals("some load", judges, City.ALL, journal -> journal.acknowledged() >= ROWS_BEFORE_THE_FAULT);
             progress.say("  FAULT: " + scenario.title() + " of " + primary);
             var fault = Instant.now();
+            if (scenario == BenchScenario.POWER_CUT) {
+                distance.ifPresent(tunnels -> tunnels.unplug(primary));
+            }
             scenario.strike(contender, primary, other);
             var clients = scenario.clients(primary);
             awaitJournals(
@@ -113,25 +142,33 @@ public final class BenchMain {
                     judges,
                     clients,
                     journal -> journal.recoveryAfter(fault).isPresent());
+            await("90 % of the throughput")
+                    .pollInterval(Duration.ofSeconds(1))
+                    .atMost(PATIENCE)
+                    .until(() ->
+                            BenchTrial.throughput(judges, clients).outage(fault).isPresent());
+            distance.ifPresent(Distance::close);
             scenario.undo(contender, primary);
             contender.settle();
             var healed = Instant.now();
             awaitJournals("writes in every city", judges, City.ALL, journal -> journal.acceptedSince(healed));
             contender.settle();
-            if (scenario == BenchScenario.SWITCHOVER && contender instanceof BenchContender.Siaga) {
-                tellSteps(contender.databases().lab().logs(), fault, judges);
-            }
+            tellSteps(contender.databases().lab().logs(), fault, judges, clients);
             return BenchTrial.read(judges, contender.databases(), fault, clients);
         }
     }
 
-    private void tellSteps(Path logs, Instant asked, Judges judges) throws IOException {
+    private void tellSteps(Path logs, Instant asked, Judges judges, List<City> clients) throws IOException {
         Map<String, Duration> recoveries = new HashMap<>();
-        for (City city : City.ALL) {
+        for (City city : clients) {
             recoveries.put(
                     city.name(), judges.journal(city).recoveryAfter(asked).orElseThrow());
         }
         MoveSteps.of(logs, asked, recoveries).forEach(step -> progress.say("  STEP " + step));
+        var took = Collections.max(recoveries.values());
+        var waited = Strain.ofMachine().between(asked, asked.plus(took));
+        progress.say("  CPU: some process waited for a core during %d %% of that time"
+                .formatted(100 * waited.toMillis() / took.toMillis()));
     }
 
     static void awaitJournals(String what, Judges judges, List<City> cities, Predicate<Journal> expected) {
@@ -147,12 +184,11 @@ public final class BenchMain {
     private boolean report() {
         var met = true;
         for (BenchScenario scenario : scenarios) {
-            var verdict = new BenchReport(
-                            scenario,
-                            figures(scenario, "siaga"),
-                            figures(scenario, "synchronous"),
-                            figures(scenario, "stretched"))
-                    .verdict();
+            var verdict = load.verdict(
+                    scenario,
+                    figures(scenario, "siaga"),
+                    figures(scenario, "synchronous"),
+                    figures(scenario, "stretched"));
             verdict.print("met");
             met &= verdict.met();
         }

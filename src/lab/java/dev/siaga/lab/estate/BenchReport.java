@@ -34,6 +34,37 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         return verdict.tell("rounds", "runs", siaga.trials().size());
     }
 
+    /** The same for a run with pgbench, whose aims are about the clients' throughput. */
+    Verdict underLoad(int rate) {
+        var verdict = new Verdict(scenario.title() + "-pgbench").tell("pgbench: transactions a second", "rate", rate);
+        tellTimes(verdict, "siaga", siaga);
+        tellTimes(verdict, "synchronous", synchronous);
+        tellTimes(verdict, "stretched", stretched);
+        compareThroughput(verdict, "siaga", siaga, 0.75);
+        compareThroughput(verdict, "synchronous", synchronous, 0.2);
+        losses(verdict);
+        writers(verdict);
+        return verdict.tell("rounds", "runs", siaga.trials().size());
+    }
+
+    private static void tellTimes(Verdict verdict, String name, BenchFigures figures) {
+        var back = figures.throughputBack();
+        verdict.tell(name + ": no writes, median, s", name + "_median_s", figures.median())
+                .tell(name + ": until 90 % throughput, median, s", name + "_throughput_s", back.median())
+                .tell(name + ": the same at most, s", name + "_throughput_max_s", back.max());
+    }
+
+    private void compareThroughput(Verdict verdict, String name, BenchFigures figures, double aimOfPowerCut) {
+        var ratio =
+                figures.throughputBack().median() / stretched.throughputBack().median();
+        var what = name + " / stretched, until 90 % throughput";
+        switch (scenario) {
+            case POWER_CUT -> expect(verdict, what, name + "_ratio", ratio, aimOfPowerCut);
+            case SWITCHOVER -> expect(verdict, what, name + "_ratio", ratio, 1);
+            case CUT_OFF, DATABASE_DEATH -> verdict.tell(what, name + "_ratio", hundredths(ratio));
+        }
+    }
+
     private void times(Verdict verdict) {
         var most = atMost();
         var planned = scenario == BenchScenario.SWITCHOVER;
@@ -103,13 +134,7 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
                         "synchronous_ratio",
                         hundredths(ratio),
                         judged ? "at most " + SYNCHRONOUS_RATIO : "",
-                        !judged || ratio <= SYNCHRONOUS_RATIO)
-                .expect(
-                        "synchronous: acknowledged rows lost",
-                        "lost_rows_synchronous",
-                        synchronous.lostRows(),
-                        "none",
-                        synchronous.lostRows() == 0);
+                        !judged || ratio <= SYNCHRONOUS_RATIO);
     }
 
     private void losses(Verdict verdict) {
@@ -123,7 +148,13 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         } else {
             verdict.tell("Siaga: acknowledged rows lost", "lost_rows_siaga", siaga.lostRows());
         }
-        verdict.tell("stretched: acknowledged rows lost", "lost_rows_stretched", stretched.lostRows());
+        verdict.expect(
+                        "synchronous: acknowledged rows lost",
+                        "lost_rows_synchronous",
+                        synchronous.lostRows(),
+                        "none",
+                        synchronous.lostRows() == 0)
+                .tell("stretched: acknowledged rows lost", "lost_rows_stretched", stretched.lostRows());
     }
 
     private void writers(Verdict verdict) {

@@ -2,6 +2,7 @@ package dev.siaga.lab.estate;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.client.Journal;
+import dev.siaga.lab.client.Throughput;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,11 +14,18 @@ import java.util.List;
  *
  * @param firstWrite from the fault to the first acknowledged write of any client that counts
  * @param longestOutage the longest that any of them went without an acknowledged write
+ * @param reducedThroughput from their last commit until they had 90 % of their throughput back
  * @param lostRows acknowledged rows, of clients in any city, that the primary didn't hold once the estate was whole again
  * @param dualWriterMillis how long two cities accepted writes at once
  * @param blindMillis the longest that any city's probe tried nothing
  */
-record BenchTrial(Duration firstWrite, Duration longestOutage, long lostRows, long dualWriterMillis, long blindMillis) {
+record BenchTrial(
+        Duration firstWrite,
+        Duration longestOutage,
+        Duration reducedThroughput,
+        long lostRows,
+        long dualWriterMillis,
+        long blindMillis) {
     /** Reads the books of an estate that is whole again, {@code clients} being the cities whose clients count. */
     static BenchTrial read(Judges judges, Databases databases, Instant fault, List<City> clients) throws SQLException {
         var journals = clients.stream().map(judges::journal).toList();
@@ -31,6 +39,7 @@ record BenchTrial(Duration firstWrite, Duration longestOutage, long lostRows, lo
                         .map(Journal::longestOutage)
                         .max(Comparator.naturalOrder())
                         .orElseThrow(),
+                throughput(judges, clients).outage(fault).orElseThrow(),
                 Ledger.close(judges, databases).lost().size(),
                 probe.dualWriterMillis(),
                 City.ALL.stream()
@@ -41,12 +50,19 @@ record BenchTrial(Duration firstWrite, Duration longestOutage, long lostRows, lo
 
     /** One line for scripts. */
     String line() {
-        return "first_write_s=%.1f longest_outage_s=%.1f lost_rows=%d dual_writer_ms=%d blind_ms=%d"
+        return "first_write_s=%.1f longest_outage_s=%.1f throughput_back_s=%.1f lost_rows=%d dual_writer_ms=%d blind_ms=%d"
                 .formatted(
                         firstWrite.toMillis() / 1000.0,
                         longestOutage.toMillis() / 1000.0,
+                        reducedThroughput.toMillis() / 1000.0,
                         lostRows,
                         dualWriterMillis,
                         blindMillis);
+    }
+
+    static Throughput throughput(Judges judges, List<City> clients) {
+        return new Throughput(clients.stream()
+                .flatMap(city -> judges.journal(city).commits().stream())
+                .toList());
     }
 }

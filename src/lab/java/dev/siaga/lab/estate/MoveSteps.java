@@ -20,17 +20,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Where the time of a planned move goes, read from the logs of the operators and the databases. */
+/** Where the time of a failover or a switchover goes, read from the logs of the operators and the databases. */
 final class MoveSteps {
     /** An operator writes this line when it has done what it decided. */
     private static final Pattern DECISION = Pattern.compile("^(\\S+Z) .* decision=(\\w+) reason=(\\w+) ");
 
     private static final Pattern DATABASE = Pattern.compile("^(\\S+) (\\S+) (\\S+) \\[\\d+] LOG: {2}(.*)");
     private static final Map<String, String> OF_DATABASE = Map.of(
-            "received fast shutdown request", "PostgreSQL begins to stop",
-            "database system is shut down", "PostgreSQL has stopped",
-            "received promote request", "PostgreSQL begins its promotion",
-            "database system is ready to accept connections", "PostgreSQL accepts writes");
+            "received fast shutdown request",
+            "PostgreSQL begins to stop",
+            "shutting down",
+            "PostgreSQL begins its last checkpoint",
+            "database system is shut down",
+            "PostgreSQL has stopped",
+            "received promote request",
+            "PostgreSQL begins its promotion",
+            "archive recovery complete",
+            "PostgreSQL has replayed all WAL",
+            "database system is ready to accept connections",
+            "PostgreSQL accepts writes");
 
     private record Step(Instant at, String city, String what) {}
 

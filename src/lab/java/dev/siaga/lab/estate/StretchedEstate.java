@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * What users have without Siaga: one Patroni cluster over all cities, whose leader lock is a key of the stretched etcd. As many members
@@ -94,10 +95,14 @@ final class StretchedEstate extends Databases {
     /** Starts a write probe and a writer in each city, whose logs are in a folder. */
     Judges underLoad(Path folder) throws IOException {
         var judges = Judges.start(this, folder);
-        var files = City.ALL.stream().map(city -> membersFile(city).toString()).toList();
+
         for (City city : City.ALL) {
-            judges.startWriter(city, StretchedWriterMain.class, files, BenchContender.ROWS_PER_SECOND);
+            judges.startWriter(city, StretchedWriterMain.class, memberFiles(), BenchContender.ROWS_PER_SECOND);
         }
         return judges;
+    }
+
+    List<String> memberFiles() {
+        return City.ALL.stream().map(city -> membersFile(city).toString()).toList();
     }
 }

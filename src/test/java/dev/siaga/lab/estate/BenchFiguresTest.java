@@ -90,6 +90,20 @@ class BenchFiguresTest {
     }
 
     @Test
+    void under_load_the_time_until_the_throughput_is_back_is_compared() {
+        var cut = BenchScenario.POWER_CUT;
+        assertTrue(new BenchReport(cut, powerCut(15), powerCut(4), powerCut(20))
+                .underLoad(100)
+                .met());
+        assertFalse(new BenchReport(cut, powerCut(16), powerCut(4), powerCut(20))
+                .underLoad(100)
+                .met());
+        assertFalse(new BenchReport(cut, powerCut(15), powerCut(5), powerCut(20))
+                .underLoad(100)
+                .met());
+    }
+
+    @Test
     void two_writers_at_once_fail_whatever_else_is_met() {
         assertFalse(switchover(trial(2, 2, 0, 1)).met());
     }
@@ -124,6 +138,12 @@ class BenchFiguresTest {
     }
 
     private static BenchTrial trial(int firstWrite, int outage, long lost, long dual) {
-        return new BenchTrial(Duration.ofSeconds(firstWrite), Duration.ofSeconds(outage), lost, dual, 200);
+        return new BenchTrial(
+                Duration.ofSeconds(firstWrite),
+                Duration.ofSeconds(outage),
+                Duration.ofSeconds(outage),
+                lost,
+                dual,
+                200);
     }
 }

@@ -1,0 +1,96 @@
+package dev.siaga.lab.client;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/**
+ * A {@link Writer} as an application has it: a few threads share a HikariCP pool. The settings are those of the fast
+ * profile in docs/applications.md.
+ */
+public final class PooledWriter {
+    private static final int THREADS = 3;
+    private static final String PARAMETERS =
+            "sslmode=disable&targetServerType=primary&connectTimeout=1&socketTimeout=3&tcpKeepAlive=true";
+
+    private final Writer writer;
+    private final AtomicLong lastId;
+
+    public PooledWriter(Writer writer) {
+        this.writer = writer;
+        this.lastId = new AtomicLong(writer.firstId());
+    }
+
+    /** Writes until the process is killed. */
+    public void run(Route route) throws IOException {
+        try (var log = AttemptLog.append(writer.journal());
+                var pool = pool(route);
+                var threads = Executors.newFixedThreadPool(THREADS)) {
+            var period = THREADS * 1_000_000_000L / writer.rowsPerSecond();
+            for (var thread = 0; thread < THREADS; thread++) {
+                var first = System.nanoTime() + thread * period / THREADS;
+                threads.execute(() -> {
+                    for (var next = first; ; next = Math.max(next + period, System.nanoTime())) {
+                        LockSupport.parkNanos(next - System.nanoTime());
+                        log.add(write(pool));
+                    }
+                });
+            }
+        }
+    }
+
+    private static HikariDataSource pool(Route route) {
+        Logger.getLogger("org.postgresql").setLevel(Level.OFF);
+        var config = new HikariConfig();
+        config.setDataSource(new PGSimpleDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                var address = route.address().orElseThrow(() -> new SQLException("nobody is primary", "08001"));
+                return DriverManager.getConnection(
+                        "jdbc:postgresql://" + address + "/orders?" + PARAMETERS, "app", "app");
+            }
+        });
+        config.setMaximumPoolSize(THREADS);
+        config.setConnectionTimeout(2_000);
+        config.setValidationTimeout(1_000);
+        config.setInitializationFailTimeout(-1);
+        return new HikariDataSource(config);
+    }
+
+    private Attempt write(DataSource pool) {
+        var id = lastId.incrementAndGet();
+        var sent = MachineClock.micros();
+        try (var connection = pool.getConnection();
+                var insert = connection.prepareStatement(Writer.INSERT)) {
+            sent = MachineClock.micros();
+            insert.setString(1, target());
+            insert.setLong(2, id);
+            try (var row = insert.executeQuery()) {
+                row.next();
+                // PostgreSQL warns when it has stopped waiting for the synchronous standby.
+                var outcome = insert.getWarnings() == null ? Outcome.ACCEPTED : Outcome.UNKNOWN;
+                return attempt(id, sent, outcome, row.getString(1), "");
+            }
+        } catch (SQLException e) {
+            return attempt(id, sent, Outcome.UNKNOWN, "", e.getSQLState() + " " + e.getMessage());
+        }
+    }
+
+    private Attempt attempt(long id, long sent, Outcome outcome, String by, String detail) {
+        return new Attempt(writer.city(), target(), id, sent, MachineClock.micros(), outcome, by, detail);
+    }
+
+    private String target() {
+        return "orders-rw." + writer.city();
+    }
+}
