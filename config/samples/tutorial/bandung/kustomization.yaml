@@ -3,7 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: orders
 resources: [../../complete/bandung/database]
-components: [../small]
+components: [../small, ../../complete/fast]
 patches:
   - target: {kind: Service, name: orders-db-stream}
     patch: '- {op: add, path: /spec/loadBalancerIP, value: 10.20.254.10}'

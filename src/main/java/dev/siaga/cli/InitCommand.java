@@ -42,6 +42,13 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
                     "With two or four cities: the name of the quorum's member in a further place, which runs no database.")
     private Optional<String> witness = Optional.empty();
 
+    @Option(
+            names = "--profile",
+            paramLabel = "fast|standard",
+            description =
+                    "The timeouts for Patroni's failover. By default they are fast, unless the network between the cities is slow or a control plane is managed by a cloud.")
+    private Optional<String> profile = Optional.empty();
+
     @Option(names = "--scope", paramLabel = "SCOPE", description = "Patroni's scope, where a namespace has several.")
     private Optional<String> scope = Optional.empty();
 
@@ -77,13 +84,24 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
     public Integer call() {
         Map<String, String> contexts = contexts();
         List<String> names = List.copyOf(contexts.keySet());
+        Optional<InitProfile> named = profile.map(InitProfile::named);
         boolean onlyClusters = !clusters.isEmpty() || patchFor.isPresent();
         Search<FoundPatroni> patroni = onlyClusters
                 ? new Search<>(Map.of(), Optional.empty(), List.of())
                 : search(contexts, cluster -> PatroniSearch.in(cluster, scope));
         if (patroni.any().isPresent()) {
+            InitProfile timeouts = named.orElseGet(() ->
+                    InitProfile.chosen(search(contexts, cluster -> InitProfile.Surroundings.of(cluster, operators))
+                            .byCity()));
             write(InitManifests.of(
-                    estate, names, witness, patroni.any().get(), patroni.byCity(), patroni.notes(), operators));
+                    estate,
+                    names,
+                    witness,
+                    timeouts,
+                    patroni.any().get(),
+                    patroni.byCity(),
+                    patroni.notes(),
+                    operators));
             return 0;
         }
         Search<FoundCluster> found = search(contexts, cluster -> FoundCluster.in(cluster, clusters, operators));
@@ -95,6 +113,9 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
                                     + String.join("; ", found.notes())
                             : "no Patroni cluster was found that Siaga can work with: "
                                     + String.join("; ", patroni.notes()));
+        }
+        if (named.isPresent()) {
+            throw new Problem("--profile is only for Patroni: leave it out for CloudNativePG");
         }
         var init = new InitCloudNativePg(estate, names, found.byCity(), operators);
         write(patchFor.map(init::patch).orElseGet(() -> init.manifests(witness, found.notes())));

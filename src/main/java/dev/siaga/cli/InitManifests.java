@@ -1,6 +1,7 @@
 package dev.siaga.cli;
 
 import dev.siaga.adapter.patroni.PatroniFence;
+import dev.siaga.cli.doctor.FastProfile;
 import dev.siaga.operator.EstateRights;
 import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
@@ -28,6 +29,7 @@ final class InitManifests {
             String estate,
             List<String> cities,
             Optional<String> witness,
+            InitProfile profile,
             FoundPatroni any,
             Map<String, FoundPatroni> found,
             List<String> notes,
@@ -35,10 +37,13 @@ final class InitManifests {
         List<FoundPatroni> seen = Stream.concat(Stream.of(any), found.values().stream())
                 .distinct()
                 .toList();
+        Timing.LockTiming timing = profile.isFast() ? FastProfile.PATRONI : slowest(seen);
         return """
                 # Written by kubectl siaga init. Apply it alike in every city, once its Patroni is there; then kubectl siaga doctor.
                 %s%s%s%s""".formatted(
-                        Stream.concat(notes.stream().map(Words::printable), InitOwners.notes(any.maker()).stream())
+                        Stream.of(notes, profile.notes(), InitOwners.notes(any.maker()))
+                                .flatMap(List::stream)
+                                .map(Words::printable)
                                 .map(note -> "# " + note + "\n")
                                 .collect(Collectors.joining()),
                         policy(
@@ -49,10 +54,11 @@ final class InitManifests {
                                                 cities,
                                                 found.keySet(),
                                                 city -> !found.get(city).standby()),
-                                        slowest(seen))
+                                        profile,
+                                        timing)
                                 + witness.map(InitManifests::witness).orElse(""),
                         cities.stream()
-                                .map(city -> cluster(city, cities, any, Optional.ofNullable(found.get(city))))
+                                .map(city -> cluster(city, cities, timing, any, Optional.ofNullable(found.get(city))))
                                 .collect(Collectors.joining()),
                         rights(any.namespace(), operators)
                                 + grant(any.namespace(), seen, operators)
@@ -116,20 +122,39 @@ final class InitManifests {
     }
 
     private static String policy(
-            String estate, String namespace, List<String> cities, String primary, Timing.LockTiming timing) {
-        long lease =
-                Math.max(LEASE, RENEW_EVERY + MARGIN + timing.retryTimeout().toSeconds());
+            String estate,
+            String namespace,
+            List<String> cities,
+            String primary,
+            InitProfile profile,
+            Timing.LockTiming timing) {
+        String lease = profile.isFast()
+                ? lease(
+                        FastProfile.LEASE.toSeconds(),
+                        FastProfile.RENEW_EVERY.toSeconds(),
+                        FastProfile.MARGIN.toSeconds())
+                : lease(
+                        Math.max(
+                                LEASE,
+                                RENEW_EVERY + MARGIN + timing.retryTimeout().toSeconds()),
+                        RENEW_EVERY,
+                        MARGIN);
         return policy(
                 estate,
                 namespace,
                 cities,
                 primary,
-                "lease: {duration: %ds, renewEvery: %ds, margin: %ds}".formatted(lease, RENEW_EVERY, MARGIN),
-                "patroni: {ttl: %ds, loopWait: %ds, retryTimeout: %ds} # the slowest that was found"
+                lease,
+                "patroni: {ttl: %ds, loopWait: %ds, retryTimeout: %ds} # %s"
                         .formatted(
                                 timing.ttl().toSeconds(),
                                 timing.loopWait().toSeconds(),
-                                timing.retryTimeout().toSeconds()));
+                                timing.retryTimeout().toSeconds(),
+                                profile.isFast() ? "no city's Patroni may be slower" : "the slowest that was found"));
+    }
+
+    private static String lease(long duration, long renewEvery, long margin) {
+        return "lease: {duration: %ds, renewEvery: %ds, margin: %ds}".formatted(duration, renewEvery, margin);
     }
 
     /** The lines for the lease and for the engine's timing are all that differs between the engines. */
@@ -163,7 +188,12 @@ final class InitManifests {
                 """.formatted(name);
     }
 
-    private static String cluster(String city, List<String> cities, FoundPatroni any, Optional<FoundPatroni> found) {
+    private static String cluster(
+            String city,
+            List<String> cities,
+            Timing.LockTiming timing,
+            FoundPatroni any,
+            Optional<FoundPatroni> found) {
         FoundPatroni patroni = found.orElse(any);
         String others = cities.stream().filter(other -> !other.equals(city)).collect(Collectors.joining(", "));
         String guess = found.isPresent() ? "" : " # CHANGE-ME: not seen in %s".formatted(city);
@@ -201,7 +231,7 @@ final class InitManifests {
                   nearest: [%s] # in the order in which users are sent there
                 """.formatted(
                         elsewhere
-                                + found.map(one -> InitOwners.missing(city, cities, one))
+                                + found.map(one -> InitOwners.missing(city, cities, one, timing))
                                         .orElse(""),
                         city,
                         any.namespace(),

@@ -3,6 +3,7 @@ package dev.siaga.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.cli.doctor.Known;
+import dev.siaga.rules.failover.model.Timing;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -80,21 +81,22 @@ final class InitOwners {
     }
 
     /** The lines that are missing in one city's resource, or why nobody can say; nothing if it is complete. */
-    static String missing(String city, List<String> cities, FoundPatroni found) {
+    static String missing(String city, List<String> cities, FoundPatroni found, Timing.LockTiming timing) {
         return switch (found.resource()) {
             case Known.Hidden<Optional<OwnersResource>>(String why) -> comment("%s: %s".formatted(city, why));
             case Known.Seen<Optional<OwnersResource>>(Optional<OwnersResource> seen) ->
-                seen.map(resource -> missing(city, cities, found, resource)).orElse("");
+                seen.map(resource -> missing(city, cities, found, resource, timing))
+                        .orElseGet(() -> slowerPatroni(city, found, timing));
         };
     }
 
-    private static String missing(String city, List<String> cities, FoundPatroni found, OwnersResource resource) {
+    private static String missing(
+            String city, List<String> cities, FoundPatroni found, OwnersResource resource, Timing.LockTiming timing) {
         List<String> slots = cities.stream()
                 .filter(other -> !other.equals(city))
                 .map(InitManifests::slot)
                 .toList();
-        ObjectNode missing =
-                OwnersSettings.missing(found.maker(), resource.spec(), found.settings(), found.timing(), slots);
+        ObjectNode missing = OwnersSettings.missing(found.maker(), resource.spec(), found.settings(), timing, slots);
         if (found.address().isEmpty()) {
             expose(missing, found.maker());
         }
@@ -108,6 +110,18 @@ final class InitOwners {
                 + (missing.isEmpty()
                         ? ""
                         : comment("In %s, %s".formatted(city, OwnersSettings.remedy(resource, missing))));
+    }
+
+    private static String slowerPatroni(String city, FoundPatroni found, Timing.LockTiming timing) {
+        return found.timing().slowerThan(timing)
+                ? comment(
+                        "In %s, run: patronictl edit-config --force --set ttl=%d --set loop_wait=%d --set retry_timeout=%d"
+                                .formatted(
+                                        city,
+                                        timing.ttl().toSeconds(),
+                                        timing.loopWait().toSeconds(),
+                                        timing.retryTimeout().toSeconds()))
+                : "";
     }
 
     private static String comment(String text) {

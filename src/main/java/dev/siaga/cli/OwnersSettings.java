@@ -34,7 +34,7 @@ final class OwnersSettings {
         ObjectNode missing = JsonNodeFactory.instance.objectNode();
         ObjectNode wanted = maker == Maker.ZALANDO
                 ? zalando(spec.path("patroni"), patroni, policy, slots)
-                : crunchy(spec.path("patroni"), policy, slots);
+                : crunchy(spec.path("patroni"), patroni.timing(), policy, slots);
         if (!wanted.isEmpty()) {
             missing.set("patroni", wanted);
         }
@@ -60,9 +60,9 @@ final class OwnersSettings {
         if (said.path("failsafe_mode").asBoolean(patroni.failsafe())) {
             wanted.put("failsafe_mode", false);
         }
-        lower(wanted, said, "ttl", policy.ttl());
-        lower(wanted, said, "loop_wait", policy.loopWait());
-        lower(wanted, said, "retry_timeout", policy.retryTimeout());
+        lower(wanted, said, "ttl", patroni.timing().ttl(), policy.ttl());
+        lower(wanted, said, "loop_wait", patroni.timing().loopWait(), policy.loopWait());
+        lower(wanted, said, "retry_timeout", patroni.timing().retryTimeout(), policy.retryTimeout());
         if (patroni.synchronous() && !said.path("synchronous_mode").asBoolean()) {
             wanted.put("synchronous_mode", true);
         }
@@ -71,13 +71,14 @@ final class OwnersSettings {
     }
 
     /** Crunchy's, and Percona's, which was made from it: what isn't said has their default, and nothing of Patroni's own lasts. */
-    private static ObjectNode crunchy(JsonNode said, Timing.LockTiming policy, Collection<String> slots) {
+    private static ObjectNode crunchy(
+            JsonNode said, Timing.LockTiming actual, Timing.LockTiming policy, Collection<String> slots) {
         ObjectNode wanted = JsonNodeFactory.instance.objectNode();
-        lower(wanted, said, "leaderLeaseDurationSeconds", policy.ttl());
-        lower(wanted, said, "syncPeriodSeconds", policy.loopWait());
+        lower(wanted, said, "leaderLeaseDurationSeconds", actual.ttl(), policy.ttl());
+        lower(wanted, said, "syncPeriodSeconds", actual.loopWait(), policy.loopWait());
         JsonNode dynamic = said.path(DYNAMIC);
         ObjectNode more = JsonNodeFactory.instance.objectNode();
-        lower(more, dynamic, "retry_timeout", policy.retryTimeout());
+        lower(more, dynamic, "retry_timeout", actual.retryTimeout(), policy.retryTimeout());
         if (dynamic.path("failsafe_mode").asBoolean()) {
             more.put("failsafe_mode", false);
         }
@@ -104,8 +105,9 @@ final class OwnersSettings {
                         .put("cluster_type", "primary"));
     }
 
-    private static void lower(ObjectNode wanted, JsonNode said, String name, Duration most) {
-        if (said.path(name).asLong() > most.toSeconds()) {
+    /** @param actual counts where the resource leaves the setting out */
+    private static void lower(ObjectNode wanted, JsonNode said, String name, Duration actual, Duration most) {
+        if (said.path(name).asLong(actual.toSeconds()) > most.toSeconds()) {
             wanted.put(name, most.toSeconds());
         }
     }

@@ -220,6 +220,7 @@ class PatroniSearchTest {
                 "shop",
                 List.of("jakarta"),
                 Optional.empty(),
+                InitProfile.named("standard"),
                 found,
                 Map.of("jakarta", found),
                 List.of(),

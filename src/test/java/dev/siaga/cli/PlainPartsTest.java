@@ -178,6 +178,7 @@ class PlainPartsTest {
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
                 Optional.empty(),
+                InitProfile.named("standard"),
                 seen,
                 Map.of("bandung", seen),
                 List.of("jakarta: not asked"),
@@ -195,6 +196,36 @@ class PlainPartsTest {
     }
 
     @Test
+    void the_fast_profile_says_how_to_change_a_slower_patroni() {
+        assertTrue(
+                fast(Maker.NONE)
+                        .contains(
+                                "lease: {duration: 6s, renewEvery: 1s, margin: 1s}\n  patroni: {ttl: 20s, loopWait: 2s, retryTimeout: 3s}"));
+        assertTrue(
+                fast(Maker.NONE)
+                        .contains(
+                                "# In jakarta, run: patronictl edit-config --force --set ttl=20 --set loop_wait=2 --set retry_timeout=3\n"));
+        assertTrue(fast(Maker.ZALANDO).contains("patroni: {ttl: 20, loop_wait: 2, retry_timeout: 3}"));
+        assertTrue(
+                fast(Maker.PERCONA)
+                        .contains(
+                                "patroni: {leaderLeaseDurationSeconds: 20, syncPeriodSeconds: 2, dynamicConfiguration: {retry_timeout: 3,"));
+    }
+
+    private static String fast(Maker maker) {
+        var slow = found("{}", Optional.of("10.0.0.9"), Optional.empty(), maker);
+        return InitManifests.of(
+                "orders",
+                List.of("jakarta", "bandung", "surabaya"),
+                Optional.empty(),
+                InitProfile.named("fast"),
+                slow,
+                Map.of("jakarta", slow),
+                List.of(),
+                "siaga-system");
+    }
+
+    @Test
     void initGrantsNothingWherePatroniAsksForNoPassword() {
         var open = found("{}", Optional.empty(), Optional.empty(), Maker.NONE);
 
@@ -202,6 +233,7 @@ class PlainPartsTest {
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
                 Optional.empty(),
+                InitProfile.named("standard"),
                 open,
                 Map.of("bandung", open),
                 List.of(),
@@ -218,6 +250,7 @@ class PlainPartsTest {
                 "orders",
                 List.of("jakarta", "bandung", "surabaya"),
                 Optional.empty(),
+                InitProfile.named("standard"),
                 zalando,
                 Map.of("jakarta", zalando),
                 List.of(),
@@ -238,6 +271,7 @@ class PlainPartsTest {
                 "orders",
                 List.of("jakarta", "bandung"),
                 Optional.empty(),
+                InitProfile.named("standard"),
                 percona,
                 Map.of("jakarta", percona),
                 List.of(),

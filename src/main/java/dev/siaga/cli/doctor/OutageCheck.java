@@ -1,6 +1,5 @@
 package dev.siaga.cli.doctor;
 
-import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.report.Forecast;
 import dev.siaga.rules.words.Longer;
@@ -14,13 +13,6 @@ import java.util.stream.Stream;
 final class OutageCheck {
     private static final String CHECK = "expected outage";
     private static final Duration PROMOTION = Duration.ofSeconds(1);
-
-    // The shortest times that the manual recommends. With them the primary still survives an election in the quorum.
-    private static final Duration LEASE = Duration.ofSeconds(6);
-    private static final Duration RENEW_EVERY = Duration.ofSeconds(1);
-    private static final Duration MARGIN = Duration.ofSeconds(1);
-    private static final Timing.LockTiming PATRONI =
-            PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
 
     /** @param lock the engine's timing in this city, which may be shorter than the policy allows */
     private record Setup(Timing policy, Timing.LockTiming lock, boolean synchronous, boolean alwaysWait) {
@@ -57,12 +49,15 @@ final class OutageCheck {
     /** Each is valid without another change, so none is refused by the API server. */
     private static Stream<Change> changes(Facts facts, Setup now) {
         Timing policy = now.policy();
-        Duration lease =
-                Longer.of(LEASE, RENEW_EVERY.plus(MARGIN).plus(policy.lock().retryTimeout()));
+        Duration lease = Longer.of(
+                FastProfile.LEASE,
+                FastProfile.RENEW_EVERY
+                        .plus(FastProfile.MARGIN)
+                        .plus(policy.lock().retryTimeout()));
         var shorter = new Timing(
                 lease,
-                RENEW_EVERY,
-                MARGIN,
+                FastProfile.RENEW_EVERY,
+                FastProfile.MARGIN,
                 policy.lock(),
                 policy.watchdogRequired(),
                 policy.stopMargin(),
@@ -81,7 +76,7 @@ final class OutageCheck {
         if (facts.cloudNativePg().isEmpty()) {
             changes.add(new Change(
                     "set Patroni's ttl to 20, loop_wait to 2 and retry_timeout to 3 in every city, and don't let it bypass the API service: it then stops a primary whose API server pauses for 3 s",
-                    new Setup(policy, PATRONI, now.synchronous(), now.alwaysWait())));
+                    new Setup(policy, FastProfile.PATRONI, now.synchronous(), now.alwaysWait())));
         }
         if (facts.failover().canBeSynchronous()) {
             changes.add(new Change(
