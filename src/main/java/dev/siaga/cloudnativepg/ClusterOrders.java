@@ -83,6 +83,7 @@ record ClusterOrders(
             case Order.ReleaseLeaderLock _ ->
                 onlyPermitted(estate).flatMap(member -> with(city, cluster -> retarget(estate, cluster, member)));
             case Order.ConfirmSyncStandbyNames _ -> Optional.empty(); // each poll does that
+            case Order.Checkpoint _ -> Optional.empty(); // Siaga has no login here
             case Order.CloseWrites _, Order.OpenWrites _, Order.AllowRewind _ ->
                 Optional.of("CloudNativePG can't do that");
         };

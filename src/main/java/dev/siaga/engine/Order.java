@@ -30,6 +30,12 @@ public sealed interface Order {
     /** Waits for the proof that PostgreSQL uses the configured names. */
     record ConfirmSyncStandbyNames() implements Order {}
 
+    /**
+     * Writes the primary's dirty pages before a switchover, so that its shutdown is short. It is blocked while that runs,
+     * and never fails.
+     */
+    record Checkpoint() implements Order {}
+
     record CloseWrites(long epoch) implements Order {}
 
     record OpenWrites() implements Order {}

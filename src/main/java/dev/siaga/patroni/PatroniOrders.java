@@ -19,13 +19,16 @@ public class PatroniOrders {
     private final ConfigWriter changes;
     private final ReloadBarrier loops;
     private final MemberOrders single;
+    private final SwitchoverCheckpoint checkpoint;
 
     public PatroniOrders(
             PatroniClient patroni,
             PatroniMembers members,
             PatroniAnnotations notes,
             OperatorResource resources,
-            Recloning recloning) {
+            Recloning recloning,
+            SwitchoverCheckpoint checkpoint) {
+        this.checkpoint = checkpoint;
         this.members = members;
         this.notes = notes;
         this.recloning = recloning;
@@ -45,6 +48,7 @@ public class PatroniOrders {
             case Order.StopWalReceiver _ -> loops.certain(estate);
             case Order.SetSyncStandbyNames(var names) -> changes.make(estate, ConfigPatch.awaitReceipts(names));
             case Order.ConfirmSyncStandbyNames _ -> loops.named(estate);
+            case Order.Checkpoint _ -> checkpoint.advance(estate);
             case Order.CloseWrites(long epoch) -> changes.make(estate, ConfigPatch.closeWrites(epoch));
             case Order.OpenWrites _ -> changes.make(estate, openWrites(estate));
             case Order.DeletePods(var names, var before) ->

@@ -90,7 +90,11 @@ class DecisionExecutor {
             case FailoverDecision.BootstrapStandby _ -> engine.execute(estate, new Order.Bootstrap());
             case FailoverDecision.SetSyncStandbyNames a -> {
                 serving(estate, estate.permit().epoch());
-                yield engine.execute(estate, new Order.SetSyncStandbyNames(a.names()));
+                // The checkpoint comes first: commits are slower while they wait for the target of a switchover.
+                Optional<String> checkpoint = a.reason() == Reason.SWITCHING
+                        ? engine.execute(estate, new Order.Checkpoint())
+                        : Optional.empty();
+                yield checkpoint.or(() -> engine.execute(estate, new Order.SetSyncStandbyNames(a.names())));
             }
             case FailoverDecision.RecordSyncStandbys w -> {
                 serving(estate, w.epoch());
@@ -214,8 +218,10 @@ class DecisionExecutor {
         if (known.isEmpty()) {
             EpochRecord.Handover move =
                     new EpochRecord.Handover(d.to(), d.id(), estate.clock().now(), true);
-            return unless(
-                    primacy.hand(estate, d.epoch(), Optional.of(move)), "the quorum did not take the planned move");
+            return engine.execute(estate, new Order.Checkpoint())
+                    .or(() -> unless(
+                            primacy.hand(estate, d.epoch(), Optional.of(move)),
+                            "the quorum did not take the planned move"));
         }
         // An admission policy that this operator may not put right doesn't know of that: the permit ends first, then.
         boolean stays = standingBy.willStay(estate, d.epoch(), known.get().at());

@@ -63,6 +63,26 @@ class SettingsClientIT {
     }
 
     @Test
+    void a_checkpoint_needs_the_role_pg_checkpoint(@TempDir Path folder) throws IOException {
+        try (var server = new RealPostgres(folder, HOST)) {
+            server.execute("CREATE ROLE siaga LOGIN PASSWORD 'secret'");
+            awaitCheckpoint(
+                    Optional.of("its role may not do that: run GRANT pg_checkpoint TO the role of postgresSecret"));
+
+            server.execute("GRANT pg_checkpoint TO siaga");
+            awaitCheckpoint(Optional.empty());
+        }
+    }
+
+    private void awaitCheckpoint(Optional<String> failure) {
+        await().atMost(Duration.ofSeconds(90))
+                .untilAsserted(() -> assertEquals(
+                        failure,
+                        client.checkpoint(HOST, PORT, LOGIN, Duration.ofSeconds(10))
+                                .join()));
+    }
+
+    @Test
     void a_forbidden_network_gets_no_password() {
         var closed = new SettingsClient(vertx, new Reach(() -> List.of("127.0.0.0/8")));
 

@@ -28,7 +28,8 @@ public final class PatroniParts {
     }
 
     public Engine engine() {
-        var orders = new PatroniOrders(client, members, notes, resources, recloning);
+        var orders =
+                new PatroniOrders(client, members, notes, resources, recloning, new SwitchoverCheckpoint(null, null));
         return new PatroniEngine(
                 client,
                 members,
@@ -38,6 +39,6 @@ public final class PatroniParts {
                 orders,
                 moves,
                 new WriteAccessCheck(null, null, members, resources),
-                new CommitSettingsPoll(null, members, null));
+                new CommitSettingsPoll(null, null));
     }
 }

@@ -6,6 +6,7 @@ import dev.siaga.rules.failover.model.CommitSettings;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgConnection;
 import io.vertx.pgclient.PgException;
 import io.vertx.pgclient.SslMode;
 import io.vertx.sqlclient.Pool;
@@ -15,16 +16,20 @@ import jakarta.inject.Singleton;
 import java.io.Closeable;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Reads by SQL what Patroni doesn't report: the settings that are in effect on a primary. */
+/** Does by SQL what Patroni doesn't offer: it reads the settings that are in effect on a primary, and runs a checkpoint. */
 @Singleton
 public class SettingsClient {
     private static final String QUERY =
             "SELECT pg_catalog.current_setting('synchronous_commit'), pg_catalog.current_setting('synchronous_standby_names')";
 
+    private static final String TOO_SLOW = "PostgreSQL doesn't answer in time";
+    private static final String INSUFFICIENT_PRIVILEGE = "42501";
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Only a new session sees what {@code ALTER DATABASE} has set. */
@@ -66,8 +71,7 @@ public class SettingsClient {
      */
     public CommitSettings read(String host, int port, Login login) {
         if (reach.forbids(InetAddress.ofLiteral(host))) {
-            return new CommitSettings.Unknown(
-                    "the primary is at %s, which siaga.reach.forbidden closes: open that network".formatted(host));
+            return new CommitSettings.Unknown(closed(host));
         }
         try {
             Row row = sessions.by(new Target(host, port, login), this::open)
@@ -81,22 +85,49 @@ public class SettingsClient {
                     .next();
             return new CommitSettings.Read(row.getString(0), row.getString(1));
         } catch (ExecutionException e) {
-            return new CommitSettings.Unknown(
-                    e.getCause() instanceof PgException refused
-                            ? "PostgreSQL refuses Siaga (SQLSTATE %.5s): check the role, its password, dbname and pg_hba.conf"
-                                    .formatted(refused.getSqlState())
-                            : "no session with PostgreSQL can be opened: let the operator's Pods reach port " + port);
+            return new CommitSettings.Unknown(why(e.getCause(), port));
         } catch (TimeoutException _) {
-            return new CommitSettings.Unknown("PostgreSQL doesn't answer in time");
+            return new CommitSettings.Unknown(TOO_SLOW);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new CommitSettings.Unknown("the operator is shutting down");
         }
     }
 
+    /** Doesn't block. It completes within the timeout, never exceptionally, and with the reason if there was no checkpoint. */
+    public CompletableFuture<Optional<String>> checkpoint(String host, int port, Login login, Duration timeout) {
+        if (reach.forbids(InetAddress.ofLiteral(host))) {
+            return CompletableFuture.completedFuture(Optional.of(closed(host)));
+        }
+        // The pool closes a session that is silent for as long as a checkpoint can take.
+        PgConnectOptions server =
+                options(new Target(host, port, login)).setIdleTimeout(Math.toIntExact(timeout.toSeconds()));
+        return PgConnection.connect(vertx, server)
+                .compose(session -> session.query("CHECKPOINT").execute().onComplete(_ -> session.close()))
+                .map(_ -> Optional.<String>empty())
+                .otherwise(failure -> Optional.of(
+                        failure instanceof PgException refused && INSUFFICIENT_PRIVILEGE.equals(refused.getSqlState())
+                                ? "its role may not do that: run GRANT pg_checkpoint TO the role of postgresSecret"
+                                : why(failure, port)))
+                .toCompletionStage()
+                .toCompletableFuture()
+                .completeOnTimeout(Optional.of(TOO_SLOW), timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static String closed(String host) {
+        return "the primary is at %s, which siaga.reach.forbidden closes: open that network".formatted(host);
+    }
+
+    private static String why(Throwable failure, int port) {
+        return failure instanceof PgException refused
+                ? "PostgreSQL refuses Siaga (SQLSTATE %.5s): check the role, its password, dbname and pg_hba.conf"
+                        .formatted(refused.getSqlState())
+                : "no session with PostgreSQL can be opened: let the operator's Pods reach port " + port;
+    }
+
     /** Like libpq's default, it encrypts if the server can, and doesn't verify the certificate. */
-    private Session open(Target target) {
-        PgConnectOptions server = new PgConnectOptions()
+    private static PgConnectOptions options(Target target) {
+        return new PgConnectOptions()
                 .setHost(target.host())
                 .setPort(target.port())
                 .setUser(target.login().user())
@@ -108,12 +139,18 @@ public class SettingsClient {
                 .setHostnameVerificationAlgorithm("")
                 .setConnectTimeout(Math.toIntExact(TIMEOUT.toMillis()))
                 .setIdleTimeout(IDLE_SECONDS);
+    }
+
+    private Session open(Target target) {
         PoolOptions one = new PoolOptions()
                 .setMaxSize(1)
                 .setMaxWaitQueueSize(1)
                 .setMaxLifetime(SESSION_SECONDS)
                 .setMaxLifetimeUnit(TimeUnit.SECONDS);
-        return new Session(
-                PgBuilder.pool().connectingTo(server).with(one).using(vertx).build());
+        return new Session(PgBuilder.pool()
+                .connectingTo(options(target))
+                .with(one)
+                .using(vertx)
+                .build());
     }
 }
