@@ -74,11 +74,11 @@ CACHED = test -n "$(SIAGA_NATIVE)" || test target/operator.aot -nt target/quarku
 
 RUNS ?= 3
 .PHONY: bench-failover
-bench-failover: preflight image-base target/test.classpath ## Every fault on Siaga and on one Patroni cluster stretched over the same cities, RUNS= rounds, SCENARIO= for some (docs/performance.md)
+bench-failover: preflight image-base target/test.classpath ## Every fault on Siaga and on one Patroni cluster stretched over the same cities, RUNS= rounds, SCENARIO= for some, LOAD=pgbench with load and distance, at RATE= or the highest steady one (docs/performance.md)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
 	@test -n "$(SIAGA_NATIVE)" || $(MAKE) --no-print-directory image
-	@$(IN_SANDBOX) dev.siaga.lab.estate.BenchMain $(RUN) $(RUNS) $(SCENARIO)
+	@$(IN_SANDBOX) dev.siaga.lab.estate.BenchMain $(RUN) $(RUNS) "$(LOAD)" $(or $(RATE),0) $(SCENARIO)
 
 SLOS ?= 1000
 .PHONY: bench-slo
@@ -95,22 +95,23 @@ bench-start: $(if $(SIAGA_NATIVE),native-image,image) ## How soon the image's op
 
 ESTATES ?= 1000
 STANDBY ?= 0
+SHARDS ?= 1
 REPLICATION ?= Asynchronous
 .PHONY: bench-scale
-bench-scale: jdk target/test.classpath ## ESTATES= estates on one operator, STANDBY= of them with their primary elsewhere, also with REPLICATION=Synchronous: how evenly permits are renewed, and what that costs (docs/performance.md)
+bench-scale: jdk target/test.classpath ## ESTATES= estates on SHARDS= operators, STANDBY= of them with their primary elsewhere, also with REPLICATION=Synchronous: how evenly permits are renewed, and what that costs (docs/performance.md)
 	@tools/install kwok >/dev/null
 	@$(MVN) -q package -DskipTests
 	@$(CACHED)
-	@$(IN_SANDBOX) dev.siaga.lab.scale.ScaleBenchMain $(RUN) $(ESTATES) $(STANDBY) "$(REPLICATION)"
+	@$(IN_SANDBOX) dev.siaga.lab.scale.ScaleBenchMain $(RUN) $(ESTATES) $(STANDBY) "$(REPLICATION)" $(SHARDS)
 
 SEEDS ?= 1000
 FIRST ?= 1
 CITIES ?= 3
 THREADS ?= 2
 .PHONY: simulate
-simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=2 to 5 (SEEDS=1 tells one; ENGINE=cloudnativepg, MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
+simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=2 to 5 (SEEDS=1 tells one; ENGINE=cloudnativepg, PROFILE=fast, MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
 	@$(MVN) -q test-compile
-	@$(JAVA_OF_HISTORIES) dev.siaga.simulation.SimulateMain $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)" "$(ENGINE)"
+	@$(JAVA_OF_HISTORIES) -Dsiaga.simulate.profile=$(PROFILE) dev.siaga.simulation.SimulateMain $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)" "$(ENGINE)"
 
 MINUTES ?= 30
 SEED ?= 1

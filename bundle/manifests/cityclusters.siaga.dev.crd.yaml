@@ -647,9 +647,10 @@ spec:
                       \ keys username and password of a PostgreSQL role that may log\
                       \ in, and optionally dbname (default: postgres). With it Siaga\
                       \ reads the primary's effective synchronous_commit and synchronous_standby_names.\
-                      \ The role needs no privilege. Left out: Siaga verifies synchronous\
-                      \ replication only by the standbys' sync_state and by Patroni's\
-                      \ dynamic configuration."
+                      \ If the role is a member of pg_checkpoint, Siaga also runs\
+                      \ CHECKPOINT before a switchover. It needs no other privilege.\
+                      \ Left out: Siaga verifies synchronous replication only by the\
+                      \ standbys' sync_state and by Patroni's dynamic configuration."
                     maxLength: 253
                     minLength: 1
                     type: "string"

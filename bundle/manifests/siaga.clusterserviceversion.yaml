@@ -394,6 +394,13 @@ spec:
         - apiGroups:
           - ""
           resources:
+          - "namespaces"
+          verbs:
+          - "list"
+          - "watch"
+        - apiGroups:
+          - ""
+          resources:
           - "nodes"
           verbs:
           - "list"

@@ -85,6 +85,10 @@ namespaceOverride: ""
 # Every replica renews primacy, one of them decides.
 replicas: 2
 
+# The names of further operator Deployments. Each runs the namespaces whose label siaga.dev/shard has its name, and has
+# the same values as the first (docs/sizing.md#shards). settings.SIAGA_MAX_ESTATES limits each of them.
+shards: []
+
 # A quarter of the memory limit is heap: enough for a hundred estates. On a Node with no processor time to spare the request is what an operator gets, and who gets
 # none can't renew primacy.
 resources:

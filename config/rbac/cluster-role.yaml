@@ -89,6 +89,9 @@ rules:
   - apiGroups: [""]
     resources: [events]
     verbs: [create]
+  - apiGroups: [""] # the label that assigns a namespace to a shard
+    resources: [namespaces]
+    verbs: [list, watch]
   - apiGroups: [""] # which members share a Node, and where else they could be
     resources: [nodes]
     verbs: [list, watch]

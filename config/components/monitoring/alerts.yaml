@@ -15,6 +15,14 @@ spec:
             summary: No Siaga runs in this city
             description: Nobody renews the permits of this city. A primary here is fenced when its permit ends, and another city takes over.
             runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagadown
+        - alert: SiagaShardDown
+          expr: group by (job) (max_over_time(up{job=~"siaga-shard-.+"}[1h])) unless group by (job) (up == 1)
+          for: 1m
+          labels: {severity: critical}
+          annotations:
+            summary: No replica of {{ $labels.job }} runs
+            description: Nobody renews the permits of this shard's estates. Their primaries in this city stop, and other cities take over.
+            runbook_url: https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md#siagasharddown
         - alert: SiagaWithoutReserve
           expr: count(up{job="siaga"} == 1) < 2
           for: 15m

@@ -3,7 +3,7 @@ kind: ServiceMonitor
 metadata: {name: siaga, namespace: siaga-system}
 spec:
   selector:
-    matchLabels: {app.kubernetes.io/name: siaga, app.kubernetes.io/component: operator}
+    matchLabels: {app.kubernetes.io/name: siaga} # the Services of all shards
   namespaceSelector: {matchNames: [siaga-system]}
   endpoints:
     - port: http

@@ -20,6 +20,24 @@ tests:
       - expr: 'count by (severity) (ALERTS{alertname="SiagaDown", alertstate="firing"})'
         eval_time: 8m
         exp_samples: []
+  - name: SiagaShardDown fires
+    interval: 1m
+    input_series:
+      - {series: 'up{job="siaga", pod="siaga-0"}', values: '1x40'}
+      - {series: 'up{job="siaga-shard-a", pod="siaga-shard-a-0"}', values: '1x3 stale'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaShardDown", alertstate="firing"})'
+        eval_time: 8m
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+  - name: SiagaShardDown stays silent
+    interval: 1m
+    input_series:
+      - {series: 'up{job="siaga-shard-a", pod="siaga-shard-a-0"}', values: '1x3 0x40'}
+      - {series: 'up{job="siaga-shard-a", pod="siaga-shard-a-1"}', values: '1x40'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaShardDown", alertstate="firing"})'
+        eval_time: 8m
+        exp_samples: []
   - name: SiagaWithoutReserve fires
     interval: 1m
     input_series:

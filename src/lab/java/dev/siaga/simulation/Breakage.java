@@ -1,5 +1,6 @@
 package dev.siaga.simulation;
 
+import dev.siaga.operator.Shard;
 import dev.siaga.simulation.Postgres.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,13 @@ final class Breakage {
                                 : world.between(World.S, 30 * World.S));
                 yield Optional.of(NOTHING);
             }
+            case SHARD_CHANGED -> {
+                // Two shards renew one estate during a takeover, each with its own session.
+                operator.shard = new Shard("other");
+                operator.restart(world.between(300 * World.MS, 2 * World.S));
+                yield Optional.of(() -> operator.shard = Shard.DEFAULT);
+            }
+            case LEASE_CHANGED -> human.does(fault, city);
             case OPERATOR_FREEZE -> {
                 Process then = operator.process;
                 then.freeze();

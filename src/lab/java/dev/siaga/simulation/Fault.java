@@ -58,7 +58,9 @@ enum Fault {
     OLDER_VOLUME,
     SYNC_SWITCHED_OFF,
     CLOUDNATIVEPG_OPERATOR_DOWN,
-    AGENT_CRASH;
+    AGENT_CRASH,
+    LEASE_CHANGED,
+    SHARD_CHANGED;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = upTo(UNDUE_PROMOTION);

@@ -17,6 +17,7 @@ final class Human {
     private Optional<Estate.SwitchoverRequest> wanted = Optional.empty();
     private boolean paused;
     private boolean dryRun;
+    private Duration longerLease = Duration.ZERO;
 
     Human(SimEstate estate) {
         this.estate = estate;
@@ -56,6 +57,14 @@ final class Human {
                 }
                 kube.deletePermit();
                 yield Optional.of(NOTHING);
+            }
+            case LEASE_CHANGED -> {
+                longerLease = Duration.ofSeconds(world.between(1, 20));
+                apply(wanted);
+                yield Optional.of(() -> {
+                    longerLease = Duration.ZERO;
+                    apply(wanted);
+                });
             }
             case SESSION_DELETED -> {
                 kube.deleteSessions();
@@ -101,7 +110,7 @@ final class Human {
     }
 
     private Estate policy(Optional<Estate.SwitchoverRequest> switchover) {
-        return estate.scenario.policy(switchover, paused, dryRun);
+        return estate.scenario.withLongerLease(longerLease).policy(switchover, paused, dryRun);
     }
 
     private Optional<Runnable> edit(SimKube kube, Config next) {

@@ -2,6 +2,7 @@ package dev.siaga.simulation;
 
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
+import dev.siaga.operator.Shard;
 import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.fencing.Fence;
@@ -35,6 +36,9 @@ final class Operator {
     /** Its deciding thread gets no processor between a decision and the act, while its other threads go on. */
     boolean heldUp;
 
+    /** From its next start on. */
+    Shard shard = Shard.DEFAULT;
+
     private boolean powered = true;
     private Replica replica;
     private FailoverDecision last;
@@ -67,6 +71,7 @@ final class Operator {
         EtcdPort etcd = new EtcdPort(estate.etcd, estate.network, process, city.index, mutant);
         replica = new Replica(
                 city.city,
+                shard,
                 estate.policyIn(city),
                 process,
                 etcd,
@@ -140,6 +145,9 @@ final class Operator {
     }
 
     private void renew() {
+        if (!runtime().estate().timing().equals(estate.policyIn(city).timing())) {
+            replica.configure(estate.policyIn(city)); // every replica watches the policy
+        }
         replica.renew(proof -> mutant.believes(proof, process));
     }
 

@@ -3,6 +3,7 @@ package dev.siaga.simulation;
 import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.adapter.patroni.PatroniTraits;
+import dev.siaga.cli.doctor.FastProfile;
 import dev.siaga.rules.failover.model.DiscardPolicy;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Timing;
@@ -29,6 +30,9 @@ record Scenario(
         Discarding discarding,
         SimEngine engine) {
 
+    /** {@code make simulate PROFILE=fast}. */
+    private static final boolean FAST = "fast".equals(System.getProperty("siaga.simulate.profile"));
+
     static Scenario of(
             World world,
             int cities,
@@ -45,9 +49,11 @@ record Scenario(
                 world.chance(0.7) ? 1 : 2,
                 of(
                         engine,
-                        cities % 2 == 0 && world.chance(0.3)
-                                ? withLongRpo(wide(watchdog))
-                                : small ? lab(watchdog) : wide(watchdog)),
+                        FAST
+                                ? fast(watchdog)
+                                : cities % 2 == 0 && world.chance(0.3)
+                                        ? withLongRpo(wide(watchdog))
+                                        : small ? lab(watchdog) : wide(watchdog)),
                 world.chance(0.6) ? Estate.OnRpoBreach.HOLD : Estate.OnRpoBreach.PROMOTE,
                 !operatorsOnly && world.chance(0.3) ? Estate.Failback.AUTOMATIC : Estate.Failback.MANUAL,
                 operatorsOnly,
@@ -122,6 +128,42 @@ record Scenario(
                 t.recoveryTime(),
                 Duration.ofMinutes(1),
                 t.coolDown());
+    }
+
+    Scenario withLongerLease(Duration more) {
+        Timing t = timing;
+        Timing longer = withLease(t, t.lease().plus(more), t.renewEvery(), t.margin());
+        return new Scenario(
+                cities,
+                members,
+                replicas,
+                longer,
+                onRpoBreach,
+                failback,
+                operatorsOnly,
+                commits,
+                alwaysWaitForFence,
+                discarding,
+                engine);
+    }
+
+    private static Timing withLease(Timing t, Duration lease, Duration renewEvery, Duration margin) {
+        return new Timing(
+                lease,
+                renewEvery,
+                margin,
+                t.lock(),
+                t.watchdogRequired(),
+                t.stopMargin(),
+                t.databaseDownAfter(),
+                t.recoveryTime(),
+                t.recoveryPoint(),
+                t.coolDown());
+    }
+
+    /** What {@code kubectl siaga init} writes by default. */
+    private static Timing fast(boolean watchdog) {
+        return withLease(lab(watchdog), FastProfile.LEASE, FastProfile.RENEW_EVERY, FastProfile.MARGIN);
     }
 
     List<City> names() {

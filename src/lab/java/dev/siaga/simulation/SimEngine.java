@@ -2,7 +2,6 @@ package dev.siaga.simulation;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** What runs the databases of a history. */
 enum SimEngine {
@@ -13,11 +12,11 @@ enum SimEngine {
     private static final Set<Fault> ONLY_PATRONI =
             Set.of(Fault.CONFIG_EDIT, Fault.UNSOUND_EDIT, Fault.STALE_LEADER, Fault.BALANCER_LATE);
 
-    /** All that can go wrong with it. */
+    /** What goes wrong with it unless faults are named. One more would change the history of every seed. */
     List<Fault> faults() {
         return this == PATRONI
                 ? Fault.upTo(Fault.SYNC_SWITCHED_OFF)
-                : Stream.of(Fault.values())
+                : Fault.upTo(Fault.AGENT_CRASH).stream()
                         .filter(fault -> !ONLY_PATRONI.contains(fault))
                         .toList();
     }

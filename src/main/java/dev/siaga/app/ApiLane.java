@@ -19,7 +19,7 @@ enum ApiLane {
     static ApiLane of(String path, String namespace) {
         String own = "/namespaces/" + namespace;
         if (path.contains("/apis/coordination.k8s.io/")) {
-            return path.endsWith(own + "/leases/" + Lead.LEASE) ? HEARTBEAT : PERMITS;
+            return path.contains(own + "/leases/" + Lead.LEASE) ? HEARTBEAT : PERMITS;
         }
         return path.contains(own + "/configmaps/" + Sessions.RECORDS) ? HEARTBEAT : OTHERS;
     }

@@ -1,6 +1,6 @@
 package dev.siaga.app;
 
-import dev.siaga.operator.Lead;
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -27,12 +27,14 @@ class LeadKept implements HealthCheck {
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
+    private final Shard shard;
     private final String namespace;
     private volatile boolean lost;
     private volatile boolean stopping;
 
-    LeadKept(KubernetesClient client, @ConfigProperty(name = "siaga.namespace") String namespace) {
+    LeadKept(KubernetesClient client, Shard shard, @ConfigProperty(name = "siaga.namespace") String namespace) {
         this.client = client;
+        this.shard = shard;
         this.namespace = namespace;
     }
 
@@ -71,8 +73,10 @@ class LeadKept implements HealthCheck {
 
     /** The leader's Lease as the API server has it now. Throws if that doesn't answer. */
     Optional<Lease> lease() {
-        return Optional.ofNullable(
-                client.leases().inNamespace(namespace).withName(Lead.LEASE).get());
+        return Optional.ofNullable(client.leases()
+                .inNamespace(namespace)
+                .withName(shard.leaderLease())
+                .get());
     }
 
     @Override

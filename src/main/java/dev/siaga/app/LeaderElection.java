@@ -1,6 +1,7 @@
 package dev.siaga.app;
 
 import dev.siaga.operator.Lead;
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
@@ -28,9 +29,10 @@ class LeaderElection {
     LeaderElectionConfiguration configuration(
             @Liveness LeadKept kept,
             Lead lead,
+            Shard shard,
             @ConfigProperty(name = "siaga.namespace") String namespace,
             @ConfigProperty(name = "siaga.leader.lease", defaultValue = "10S") Duration lease) {
-        return LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(Lead.LEASE)
+        return LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(shard.leaderLease())
                 .withLeaseNamespace(namespace)
                 .withLeaseDuration(lease)
                 .withRenewDeadline(lease.multipliedBy(7).dividedBy(10))

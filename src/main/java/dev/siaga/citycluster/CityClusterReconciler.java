@@ -63,7 +63,17 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     public List<EventSource<?, CityCluster>> prepareEventSources(EventSourceContext<CityCluster> context) {
-        return List.of(events);
+        return List.of(events, shardEvents(context));
+    }
+
+    @Override
+    protected boolean isResponsible(String namespace) {
+        return estates.shards().isResponsible(namespace);
+    }
+
+    @Override
+    protected void release(CityCluster city) {
+        forget(city);
     }
 
     @Override

@@ -33,6 +33,7 @@ public class EstateRegistry {
 
     private final KubernetesClient client;
     private final List<EstateFollower> followers;
+    private final Shards shards;
     private final City self;
     private final OperatorClock clock;
     private final Map<EstateKey, EstateRuntime> estates = new ConcurrentHashMap<>();
@@ -47,21 +48,24 @@ public class EstateRegistry {
     public EstateRegistry(
             KubernetesClient client,
             @All List<EstateFollower> followers,
+            Shards shards,
             OperatorClock clock,
             @ConfigProperty(name = "siaga.city") String city) {
         this.client = client;
         this.followers = followers;
+        this.shards = shards;
         this.clock = clock;
         this.self = new City(city);
     }
 
     /** Blocks until both kinds are listed once, however long the API server takes: an operator that gave up would begin again no sooner. */
     public void start() {
+        shards.start(this::refreshAll);
         cities = listed(CityCluster.class);
         policies = listed(FailoverPolicy.class);
-        synchronized (this) { // as in refreshAll: the watches run already
-            policies.getStore().list().forEach(this::refresh);
-        }
+        policies.getStore()
+                .list()
+                .forEach(policy -> refreshAll(policy.getMetadata().getNamespace()));
     }
 
     private <T extends HasMetadata> SharedIndexInformer<T> listed(Class<T> kind) {
@@ -106,8 +110,25 @@ public class EstateRegistry {
                 .map(known -> known.getStore().getByKey(Cache.namespaceKeyFunc(key.namespace(), city.name())));
     }
 
-    /** Every policy as last seen, those that can't be worked with among them. */
+    public Shards shards() {
+        return shards;
+    }
+
+    /** The policies that this shard is responsible for, also those that can't be worked with. */
     public List<FailoverPolicy> policies() {
+        return policiesOfAllShards().stream()
+                .filter(policy -> shards.isResponsible(policy.getMetadata().getNamespace()))
+                .toList();
+    }
+
+    /** Begins or ends the takeover of an estate from another shard. Meanwhile both renew its permit. */
+    public void incoming(FailoverPolicy policy, boolean is) {
+        if (shards.incoming(policy, is)) {
+            refreshAll(policy.getMetadata().getNamespace());
+        }
+    }
+
+    public List<FailoverPolicy> policiesOfAllShards() {
         return Optional.ofNullable(policies)
                 .map(known -> known.getStore().list())
                 .orElse(List.of());
@@ -143,6 +164,11 @@ public class EstateRegistry {
         if (!uid.equals(owners.get(key))) {
             return;
         }
+        stop(key);
+        owners.remove(key);
+    }
+
+    private void stop(EstateKey key) {
         unusable.remove(key);
         estates.computeIfPresent(key, (_, estate) -> {
             estate.stop();
@@ -150,13 +176,16 @@ public class EstateRegistry {
             followers.forEach(follower -> follower.leave(key, estate.local()));
             return null;
         });
-        owners.remove(key);
     }
 
     /** Both watches call this. If one read a policy before it had the lock, it could undo the other's newer one. */
     private synchronized void refreshAll(String namespace) {
         if (policies != null) {
+            shards.update(
+                    namespace,
+                    in(policies, namespace).filter(policy -> !isSecond(policy)).findFirst());
             in(policies, namespace).forEach(this::refresh);
+            shards.announce(namespace);
         }
     }
 
@@ -164,13 +193,22 @@ public class EstateRegistry {
         EstateKey key = EstateKey.of(policy);
         otherOwner(policy).ifPresent(deleted -> forget(key, deleted));
         owners.put(key, policy.getMetadata().getUid());
+        boolean runs = shards.runs(policy, estates.containsKey(key));
+        if (!runs) {
+            stop(key);
+            if (!shards.isResponsible(key.namespace())) {
+                return;
+            }
+        }
         EstateMapping.Mapped mapped = secondInNamespace(policy)
                 .<EstateMapping.Mapped>map(EstateMapping.Mapped.Unusable::new)
                 .orElseGet(() -> EstateMapping.map(policy, citiesOf(key.namespace()), self));
         switch (mapped) {
             case EstateMapping.Mapped.Usable usable -> {
                 unusable.remove(key);
-                adopt(key, policy, usable);
+                if (runs) {
+                    adopt(key, policy, usable);
+                }
             }
             case EstateMapping.Mapped.Unusable bad -> {
                 if (!bad.message().equals(unusable.put(key, bad.message()))) {

@@ -1,5 +1,6 @@
 package dev.siaga.incident;
 
+import dev.siaga.operator.ShardChange;
 import dev.siaga.rules.incident.Course;
 import dev.siaga.rules.incident.Measures;
 import dev.siaga.rules.incident.Notice;
@@ -7,6 +8,8 @@ import dev.siaga.rules.words.Severity;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.search.Search;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,6 +57,18 @@ class IncidentMetrics {
                 // A histogram that is born with its first incident never rises for Prometheus.
                 Stream.of("acknowledge", "mitigate", "resolve").forEach(what -> timer(namespace, severity, what));
             }
+        }
+    }
+
+    /** The next shard reports these from now on. Two series would be added up. */
+    void shardChanged(@Observes ShardChange change) {
+        if (!change.responsible() && gauged.remove(change.namespace())) {
+            counted.removeIf(once -> once.startsWith(change.namespace() + "/"));
+            Search.in(registry)
+                    .name(name -> name.startsWith("siaga.incident"))
+                    .tag("namespace", change.namespace())
+                    .meters()
+                    .forEach(registry::remove);
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentStatus;
+import dev.siaga.estate.Shards;
 import dev.siaga.incident.mirror.IncidentMirror;
 import dev.siaga.incident.mirror.MirrorSight;
 import dev.siaga.incident.mirror.MirrorSight.Mirroring;
@@ -63,6 +64,7 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
     private final IncidentMetrics metrics;
     private final TimelineArchives archives;
     private final IncidentMirror mirror;
+    private final Shards shards;
     private volatile RelatedIncidents neighbours;
 
     IncidentReconciler(
@@ -73,6 +75,7 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
             IncidentMetrics metrics,
             TimelineArchives archives,
             IncidentMirror mirror,
+            Shards shards,
             Refusals refusals,
             AppliedCondition applied) {
         super(refusals, applied, new Shape<>(IncidentStatus.class, IncidentStatus::conditions, Incident::new), UNKEPT);
@@ -83,12 +86,18 @@ public class IncidentReconciler extends SteadyReconciler<IncidentStatus, Inciden
         this.metrics = metrics;
         this.archives = archives;
         this.mirror = mirror;
+        this.shards = shards;
     }
 
     @Override
     public List<EventSource<?, Incident>> prepareEventSources(EventSourceContext<Incident> context) {
         neighbours = new RelatedIncidents(context);
-        return List.of(neighbours.events(), mirror.watch(context));
+        return List.of(neighbours.events(), mirror.watch(context), shardEvents(context));
+    }
+
+    @Override
+    protected boolean isResponsible(String namespace) {
+        return shards.isResponsible(namespace);
     }
 
     @Override

@@ -7,8 +7,11 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import jakarta.enterprise.event.Observes;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +49,7 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     private final AppliedCondition applied;
     private final Shape<S, R> shape;
     private final Duration again;
+    private volatile Optional<ShardEvents<R>> shardEvents = Optional.empty();
 
     /** @param again when to look again after a turn that failed */
     protected SteadyReconciler(Refusals refusals, AppliedCondition applied, Shape<S, R> shape, Duration again) {
@@ -57,6 +61,23 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
 
     /** One turn. What it throws is told, and doesn't keep the next from coming. */
     protected abstract UpdateControl<R> follow(R resource, Context<R> context);
+
+    /** Whether this shard reconciles the resources of a namespace. Every shard's cache holds those of all. */
+    protected abstract boolean isResponsible(String namespace);
+
+    /** Another shard has the resource. Forgets what is remembered of it, and changes nothing outside this process. */
+    protected void release(R resource) {}
+
+    /** Each reconciler registers this source. */
+    protected final EventSource<?, R> shardEvents(EventSourceContext<R> context) {
+        var events = new ShardEvents<>(context.getPrimaryCache());
+        shardEvents = Optional.of(events);
+        return events;
+    }
+
+    public void shardChanged(@Observes ShardChange change) {
+        shardEvents.ifPresent(events -> events.changed(change.namespace()));
+    }
 
     /** What is told as refused by this resource: by default what was done for it alone. */
     protected Stream<Refusal> refused(R resource) {
@@ -70,7 +91,10 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
 
     @Override
     public UpdateControl<R> reconcile(R resource, Context<R> context) {
-
+        if (!isResponsible(resource.getMetadata().getNamespace())) {
+            release(resource);
+            return UpdateControl.noUpdate();
+        }
         try {
             UpdateControl<R> next = follow(resource, context);
             boolean taken = next.getResource()
@@ -144,7 +168,8 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
                 this,
                 Whose.of(resource),
                 () -> desk.latest(resource)
-                        .filter(latest -> !Uids.differ(resource, latest))
+                        .filter(latest -> !Uids.differ(resource, latest)
+                                && isResponsible(latest.getMetadata().getNamespace()))
                         .ifPresent(work));
         return UpdateControl.noUpdate();
     }
@@ -205,7 +230,9 @@ public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implem
     /** Comes after whatever was thrown by a turn. */
     @Override
     public ErrorStatusUpdateControl<R> updateErrorStatus(R resource, Context<R> context, Exception failure) {
-        writeFailure(resource, desk(context), ITS_TURN, failure);
+        if (isResponsible(resource.getMetadata().getNamespace())) {
+            writeFailure(resource, desk(context), ITS_TURN, failure);
+        }
         return ErrorStatusUpdateControl.<R>noStatusUpdate().rescheduleAfter(again);
     }
 

@@ -61,6 +61,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private final QuorumMembers members;
     private final EstateNews news;
     private final DnsCondition dns;
+    private final ShardTakeover takeover;
 
     FailoverPolicyReconciler(
             EstateRegistry estates,
@@ -73,6 +74,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             QuorumMembers members,
             EstateNews news,
             DnsCondition dns,
+            ShardTakeover takeover,
             Refusals refusals,
             AppliedCondition applied) {
         super(
@@ -90,11 +92,22 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         this.members = members;
         this.news = news;
         this.dns = dns;
+        this.takeover = takeover;
     }
 
     @Override
     public List<EventSource<?, FailoverPolicy>> prepareEventSources(EventSourceContext<FailoverPolicy> context) {
-        return List.of(news.events(), new OwnEvents<>(names::forget));
+        return List.of(news.events(), new OwnEvents<>(names::forget), shardEvents(context));
+    }
+
+    @Override
+    protected boolean isResponsible(String namespace) {
+        return estates.shards().isResponsible(namespace);
+    }
+
+    @Override
+    protected void release(FailoverPolicy policy) {
+        names.forget(policy);
     }
 
     @Override
@@ -108,6 +121,10 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         EstateKey key = EstateKey.of(policy);
         Optional<EstateRuntime> estate = estates.find(key);
         Optional<String> unusable = estates.unusable(key);
+        Optional<String> overLimit = takeover.refusal(key);
+        if (estate.isEmpty() && overLimit.isPresent()) {
+            return writeStatus(policy, context, now -> PolicyStatusFactory.overLimit(now, overLimit.get()), LATER);
+        }
         if (estate.isEmpty()) {
             unusable.ifPresent(_ -> names.withdraw(policy, key));
             String why = unusable.orElse("the operator has just started and is reading the policy");
@@ -195,9 +212,11 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                         last.result(),
                         last.obstacle(),
                         reader.leftOut(estate.key()).orElseGet(members::finding),
-                        conditions -> Stream.concat(
-                                        Stream.of(members.layout().condition(conditions, estate.estate())),
-                                        dns.of(conditions, estate.estate()).stream())
+                        conditions -> Stream.of(
+                                        Optional.of(members.layout().condition(conditions, estate.estate())),
+                                        dns.of(conditions, estate.estate()),
+                                        takeover.condition(conditions, estate.key()))
+                                .flatMap(Optional::stream)
                                 .toList(),
                         move -> reports.linksOf(estate, move)));
     }
@@ -222,6 +241,9 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
 
     @Override
     public DeleteControl cleanup(FailoverPolicy policy, Context<FailoverPolicy> context) {
+        if (!isResponsible(policy.getMetadata().getNamespace())) {
+            return DeleteControl.noFinalizerRemoval();
+        }
         if (estates.knowsAnother(policy)) {
             // Estate, permit and binding go by name: they may be the next policy's.
             return DeleteControl.noFinalizerRemoval().rescheduleAfter(LATER);

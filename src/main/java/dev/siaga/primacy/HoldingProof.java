@@ -1,6 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.adapter.etcd.Compare;
+import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.OperationResult;
 import dev.siaga.adapter.etcd.QuorumAnswer;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +41,8 @@ final class HoldingProof {
         OVERTAKEN,
         /** The write may have taken effect. The next one finds that out. */
         UNANSWERED,
+        /** The holder's key belongs to another session: that of another shard, or of another lease duration. */
+        OTHER_SESSION,
         NEEDS_READING
     }
 
@@ -54,14 +58,27 @@ final class HoldingProof {
     }
 
     Outcome attempt(EstateRuntime estate, Sessions.Proof session, Timing timing) {
-        Optional<Written> last = last(estate, timing);
-        if (last.isEmpty()) {
-            return Outcome.NEEDS_READING;
-        }
-        long over = last.get().revision();
-        EpochRecord next = advanced(estate, last.get().record(), timing);
+        return last(estate, timing)
+                .map(last -> send(estate, last, session, false, timing))
+                .orElse(Outcome.NEEDS_READING);
+    }
+
+    /**
+     * Renews, and moves the holder's key to this replica's session. The key must not expire sooner by that, or another
+     * city could count the fence grace while the permit still runs. So the keep-alive is sent only after the record is
+     * known: it is then later than that of every earlier renewal.
+     */
+    Outcome changeSession(EstateRuntime estate, Supplier<Optional<Sessions.Proof>> keepAlive, Timing timing) {
+        return last(estate, timing)
+                .flatMap(last -> keepAlive.get().map(session -> send(estate, last, session, true, timing)))
+                .orElse(Outcome.NEEDS_READING);
+    }
+
+    private Outcome send(EstateRuntime estate, Written last, Sessions.Proof session, boolean moves, Timing timing) {
+        long over = last.revision();
+        EpochRecord next = advanced(estate, last.record(), timing);
         boolean reads = lastRead(estate, timing).isPresent();
-        if (!(quorum.apply(estate, renewal(estate, session, over, next, reads))
+        if (!(quorum.apply(estate, renewal(estate, session, moves, over, next, reads))
                 instanceof QuorumAnswer.Answered<TxnResult>(TxnResult result, Revision at))) {
             return reads ? Outcome.UNANSWERED : Outcome.NEEDS_READING;
         }
@@ -69,7 +86,13 @@ final class HoldingProof {
             told.put(estate, new Told(next, at));
             return Outcome.PROVEN;
         }
-        found(result, at).ifPresentOrElse(now -> told.put(estate, now), () -> told.remove(estate));
+        found(estate.key(), result, at).ifPresentOrElse(now -> told.put(estate, now), () -> told.remove(estate));
+        String holder = QuorumDocuments.holder(estate.self(), next.epoch());
+        if (pair(result, estate.key().holderKey())
+                .filter(key -> key.value().equals(holder) && key.lease() != session.lease())
+                .isPresent()) {
+            return Outcome.OTHER_SESSION;
+        }
         return last(estate, timing).filter(now -> now.revision() > over).isPresent()
                 ? Outcome.OVERTAKEN
                 : Outcome.NEEDS_READING;
@@ -98,29 +121,40 @@ final class HoldingProof {
     }
 
     /**
-     * The record must still be the known one, so that a planned move isn't overwritten. The holder's key moves to the
-     * session that was just proven alive, as after a change of the lease's length.
+     * The record must still be the known one, so that a planned move isn't overwritten.
      *
+     * @param moves whether the holder's key may belong to another session so far
      * @param asks for the record if it is another. Not for one that may be too long: other estates share the answer
      */
     private static Txn renewal(
-            EstateRuntime estate, Sessions.Proof session, long over, EpochRecord next, boolean asks) {
+            EstateRuntime estate, Sessions.Proof session, boolean moves, long over, EpochRecord next, boolean asks) {
         EstateKey key = estate.key();
         String holder = QuorumDocuments.holder(estate.self(), next.epoch());
         Operation.Put beacon =
                 QuorumWrites.beacon(estate, estate.report(estate.clock().now()), session);
-        Txn txn = Txn.when(new Compare.ValueIs(key.holderKey(), holder), new Compare.ModifiedAt(key.epochKey(), over))
+        Compare held = new Compare.ValueIs(key.holderKey(), holder);
+        Compare unchanged = new Compare.ModifiedAt(key.epochKey(), over);
+        Txn txn = (moves
+                        ? Txn.when(held, unchanged)
+                        : Txn.when(held, unchanged, new Compare.LeaseIs(key.holderKey(), session.lease())))
                 .then(
                         beacon,
                         QuorumWrites.epoch(key, next),
                         new Operation.Put(key.holderKey(), holder, session.lease()));
-        return asks ? txn.otherwise(beacon, new Operation.Get(key.epochKey())) : txn.otherwise(beacon);
+        return asks
+                ? txn.otherwise(beacon, new Operation.Get(key.epochKey()), new Operation.Get(key.holderKey()))
+                : txn.otherwise(beacon);
     }
 
-    private static Optional<Told> found(TxnResult refusal, Revision at) {
+    private static Optional<KeyValue> pair(TxnResult refusal, String key) {
         return refusal.results().stream()
                 .flatMap(part -> part instanceof OperationResult.Found(var pairs) ? pairs.stream() : Stream.empty())
-                .findFirst()
+                .filter(pair -> pair.key().equals(key))
+                .findFirst();
+    }
+
+    private static Optional<Told> found(EstateKey key, TxnResult refusal, Revision at) {
+        return pair(refusal, key.epochKey())
                 .flatMap(pair -> QuorumParser.epoch(pair.value())
                         .map(record -> new Told(record, new Revision(at.cluster(), pair.modRevision()))));
     }

@@ -40,6 +40,23 @@ final class PolicyStatusFactory {
     private PolicyStatusFactory() {}
 
     static FailoverPolicyStatus unusable(FailoverPolicy policy, String message) {
+        return notRunning(
+                policy,
+                "Invalid",
+                conditions -> List.of(
+                        conditions.of("Ready", false, "Invalid", message),
+                        conditions.of("Valid", false, "Invalid", message)));
+    }
+
+    static FailoverPolicyStatus overLimit(FailoverPolicy policy, String message) {
+        return notRunning(
+                policy,
+                "Adopting",
+                conditions -> List.of(conditions.of("Ready", false, ShardTakeover.LIMIT_REACHED, message)));
+    }
+
+    private static FailoverPolicyStatus notRunning(
+            FailoverPolicy policy, String phase, Function<Conditions, List<Condition>> why) {
         Optional<FailoverPolicyStatus> before = Optional.ofNullable(policy.getStatus());
         Conditions conditions = conditions(policy, before);
         return new FailoverPolicyStatus(
@@ -48,7 +65,7 @@ final class PolicyStatusFactory {
                 before.map(FailoverPolicyStatus::lastHolder).orElse(null),
                 before.map(FailoverPolicyStatus::epoch).orElse(null),
                 before.map(FailoverPolicyStatus::quorumID).orElse(null),
-                "Invalid",
+                phase,
                 before.map(FailoverPolicyStatus::level).orElse(null),
                 before.map(FailoverPolicyStatus::levelReasons).orElse(null),
                 before.map(FailoverPolicyStatus::levelSince).orElse(null),
@@ -61,9 +78,7 @@ final class PolicyStatusFactory {
                 null,
                 null,
                 before.map(FailoverPolicyStatus::copies).orElse(null),
-                List.of(
-                        conditions.of("Ready", false, "Invalid", message),
-                        conditions.of("Valid", false, "Invalid", message)));
+                why.apply(conditions));
     }
 
     static FailoverPolicyStatus of(

@@ -17,6 +17,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
@@ -33,6 +34,7 @@ public class PrimacyKeeper {
 
     private final Renewals ofHolders;
     private final Renewals ofOthers;
+    private final Sessions sessions;
     private final Permits permits;
     private final QuorumReader reader;
     private final RenewalMetrics metrics;
@@ -41,9 +43,10 @@ public class PrimacyKeeper {
     /** The permits that this replica wrote last. */
     private final Map<EstateRuntime, Permits.Stored> written = Collections.synchronizedMap(new WeakHashMap<>());
 
-    PrimacyKeeper(Etcd etcd, Permits permits, QuorumReader reader, RenewalMetrics metrics) {
+    PrimacyKeeper(Etcd etcd, Sessions sessions, Permits permits, QuorumReader reader, RenewalMetrics metrics) {
         this.ofHolders = new Renewals(etcd);
         this.ofOthers = new Renewals(etcd);
+        this.sessions = sessions;
         this.permits = permits;
         this.reader = reader;
         this.metrics = metrics;
@@ -105,7 +108,8 @@ public class PrimacyKeeper {
         if (outcome == Outcome.PROVEN) {
             return true;
         }
-        if (stored instanceof Permit.Primary held
+        if (outcome != Outcome.OTHER_SESSION
+                && stored instanceof Permit.Primary held
                 && justWritten(held, session, timing)
                 && estate.permitSight().renewedWithin(timing.permit())) {
             return false;
@@ -120,7 +124,33 @@ public class PrimacyKeeper {
             reader.catchUp(estate);
             outcome = proof.attempt(estate, session, timing);
         }
+        if (outcome == Outcome.OTHER_SESSION && shorten(estate, timing)) {
+            outcome = proof.changeSession(
+                    estate,
+                    () -> PermitRequest.session(sessions, timing, List.of(estate))
+                            .filter(again -> again.lease() == session.lease()),
+                    timing);
+        }
         return outcome == Outcome.PROVEN;
+    }
+
+    /**
+     * After a change to a shorter lease, the permit would outlast the new session. Answers whether it ends within the
+     * new length by now.
+     */
+    private boolean shorten(EstateRuntime estate, Timing timing) {
+        Permits.Stored stored = read(estate);
+        Instant latest = estate.clock().now().plus(timing.permit());
+        if (!(stored.permit() instanceof Permit.Primary held) || !held.until().isAfter(latest)) {
+            return true;
+        }
+        Permit.Primary shorter = new Permit.Primary(held.epoch(), latest, held.closed(), held.member(), held.handing());
+        boolean done = PermitRequest.timed(
+                estate, () -> permits.replace(estate.key(), estate.self().name(), stored, shorter, timing.permit()));
+        if (done) {
+            estate.permitSeen(shorter);
+        }
+        return done;
     }
 
     private static Optional<EpochRecord> held(EstateRuntime estate) {

@@ -7,6 +7,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -40,6 +41,7 @@ public class Sessions {
     private final Etcd etcd;
     private final KubernetesClient client;
     private final OperatorClock clock;
+    private final Shard shard;
     private final String namespace;
     private final Map<Duration, Proof> proofs = new ConcurrentHashMap<>();
     private final Map<Duration, QuorumAnswer.Unavailable<?>> refusals = new ConcurrentHashMap<>();
@@ -48,9 +50,11 @@ public class Sessions {
             Etcd etcd,
             KubernetesClient client,
             OperatorClock clock,
+            Shard shard,
             @ConfigProperty(name = "siaga.namespace") String namespace) {
         this.etcd = etcd;
         this.client = client;
+        this.shard = shard;
         this.clock = clock;
         this.namespace = namespace;
     }
@@ -184,8 +188,9 @@ public class Sessions {
         }
     }
 
-    private static String recordName(Duration length) {
-        return RECORDS + length.toMillis() + "ms";
+    /** Shards share no session: one that lives would hold the epochs of one that has died. */
+    private String recordName(Duration length) {
+        return shard.objectName(RECORDS + length.toMillis() + "ms");
     }
 
     /** A call gives up early enough for the next renewal to have its try. */

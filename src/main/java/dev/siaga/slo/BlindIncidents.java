@@ -89,6 +89,13 @@ class BlindIncidents {
         }
     }
 
+    /** Its whole namespace has gone to another shard. Open Incidents stay open. */
+    synchronized void release(ServiceSLO slo) {
+        String namespace = slo.getMetadata().getNamespace();
+        looking.values().removeIf(eye -> eye.namespace().equals(namespace));
+        eyes.keySet().removeIf(eye -> eye.namespace().equals(namespace));
+    }
+
     synchronized void gone(ServiceSLO slo, Instant now) {
         looksAway(slo, now);
         OWN.forEach(cause -> calm(slo, cause, now));

@@ -2,6 +2,7 @@ package dev.siaga.slo;
 
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
+import dev.siaga.estate.Shards;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusal;
@@ -32,6 +33,7 @@ public class ServiceSLOReconciler extends SteadyReconciler<ServiceSLOStatus, Ser
     private final Recordings recordings;
     private final List<BurnAlarm> alarms;
     private final BlindIncidents blind;
+    private final Shards shards;
     private final OwnEvents<ServiceSLO> events = new OwnEvents<>(this::forget);
 
     ServiceSLOReconciler(
@@ -40,6 +42,7 @@ public class ServiceSLOReconciler extends SteadyReconciler<ServiceSLOStatus, Ser
             Recordings recordings,
             @All List<BurnAlarm> alarms,
             BlindIncidents blind,
+            Shards shards,
             Refusals refusals,
             AppliedCondition applied) {
         super(
@@ -52,11 +55,26 @@ public class ServiceSLOReconciler extends SteadyReconciler<ServiceSLOStatus, Ser
         this.recordings = recordings;
         this.alarms = alarms;
         this.blind = blind;
+        this.shards = shards;
     }
 
     @Override
     public List<EventSource<?, ServiceSLO>> prepareEventSources(EventSourceContext<ServiceSLO> context) {
-        return List.of(events);
+        return List.of(events, shardEvents(context));
+    }
+
+    @Override
+    protected boolean isResponsible(String namespace) {
+        return shards.isResponsible(namespace);
+    }
+
+    @Override
+    protected void release(ServiceSLO slo) {
+        evaluations.release(slo);
+        metrics.forget(ResourceID.fromResource(slo));
+        recordings.forget(slo);
+        alarms.forEach(alarm -> alarm.gone(slo));
+        blind.release(slo);
     }
 
     @Override

@@ -85,9 +85,14 @@ class SloEvaluations {
         return running.get() < AT_ONCE ? fresh : fresh.inTurn(Instant.now());
     }
 
-    void forget(ServiceSLO slo) {
+    /** Its counts stay at the quorum, for the shard that evaluates it next. */
+    void release(ServiceSLO slo) {
         runtimes.remove(ResourceID.fromResource(slo));
         canaries.forget(slo);
+    }
+
+    void forget(ServiceSLO slo) {
+        release(slo);
         if (SloMapping.global(slo)) {
             estate.leave(slo);
         }

@@ -92,6 +92,7 @@ public class RoomKeeper {
 
     /** Policies that can't be worked with, or that are gone, may have left a floor raised. */
     private void look() {
+        kept.keySet().removeIf(key -> !estates.shards().isResponsible(key.namespace()));
         Stream.concat(estates.policies().stream().map(EstateKey::of), kept.keySet().stream())
                 .distinct()
                 .forEach(key ->
@@ -111,7 +112,9 @@ public class RoomKeeper {
         Instant now = Instant.now();
         Map<TrafficPlan.Service, RoomSight> sights = new LinkedHashMap<>();
         estate.ifPresent(known -> sights.putAll(look(known, city.get(), mine, now)));
-        if (lead.held() && estate.filter(known -> known.estate().dryRun()).isEmpty()) {
+        if (lead.held()
+                && estates.shards().isResponsible(key.namespace())
+                && estate.filter(known -> known.estate().dryRun()).isEmpty()) {
             hold(key, city, mine, sights, now);
         } else {
             mine.floors().lookAgain();

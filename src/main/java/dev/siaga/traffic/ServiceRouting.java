@@ -80,6 +80,7 @@ public class ServiceRouting {
         }
         routings.keySet().stream().filter(key -> estates.find(key).isEmpty()).forEach(this::forget);
         estates.all().stream()
+                .filter(estate -> estates.shards().isResponsible(estate.key().namespace()))
                 .filter(estate -> !estate.plan().services().isEmpty() || routings.containsKey(estate.key()))
                 .forEach(estate -> WorkQueue.SHARED.submitIfIdle(
                         WorkQueue.Priority.FAILOVER, this, estate.key(), () -> turn(estate)));

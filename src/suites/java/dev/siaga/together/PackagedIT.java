@@ -7,6 +7,7 @@ import org.junit.platform.suite.api.Suite;
 @Suite(failIfNoTests = false)
 @SelectClasses(
         names = {
+            "dev.siaga.estate.ShardsIT",
             "dev.siaga.incident.IncidentRestartIT",
             "dev.siaga.incident.DoorIT",
             "dev.siaga.app.UnfinishedStartIT",

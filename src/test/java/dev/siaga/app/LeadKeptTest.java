@@ -3,6 +3,7 @@ package dev.siaga.app;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
@@ -23,7 +24,9 @@ class LeadKeptTest {
 
     @Test
     void aReplicaThatNeverLostTheLeadIsAlive() {
-        assertEquals(Status.UP, new LeadKept(client, "siaga-system").call().getStatus());
+        assertEquals(
+                Status.UP,
+                new LeadKept(client, Shard.DEFAULT, "siaga-system").call().getStatus());
     }
 
     @Test
@@ -33,7 +36,7 @@ class LeadKeptTest {
                 .withPath(PATH)
                 .andReturn(HttpURLConnection.HTTP_UNAVAILABLE, "")
                 .times(50);
-        var lead = new LeadKept(client, "siaga-system");
+        var lead = new LeadKept(client, Shard.DEFAULT, "siaga-system");
 
         var ended = new AtomicBoolean();
         lead.lose(() -> ended.set(true));
@@ -57,7 +60,7 @@ class LeadKeptTest {
                 .withPath(PATH)
                 .andReturn(HttpURLConnection.HTTP_OK, new LeaseBuilder().build())
                 .always();
-        var lead = new LeadKept(client, "siaga-system");
+        var lead = new LeadKept(client, Shard.DEFAULT, "siaga-system");
         var ended = new AtomicBoolean();
 
         lead.stop(new ShutdownEvent());

@@ -2,6 +2,7 @@ package dev.siaga.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
@@ -28,7 +29,7 @@ class RestoredClusterTest {
         "gone b7 a3, []"
     })
     void only_a_lower_version_of_the_lease_tells_of_a_restore(String answers, String told) {
-        var cluster = new RestoredCluster(new LeadKept(client, "siaga-system"));
+        var cluster = new RestoredCluster(new LeadKept(client, Shard.DEFAULT, "siaga-system"));
         List<String> restored = new ArrayList<>();
 
         for (String answer : answers.split(" ", -1)) {

@@ -29,7 +29,7 @@ class EstateRegistryTest {
                 GivenEstate.cities(),
                 new WatchEvent(GivenEstate.cities().getFirst(), "BOOKMARK"));
         serve("failoverpolicies", List.of(deleted), new WatchEvent(policy("second", "2"), "MODIFIED"));
-        var estates = new EstateRegistry(client, List.of(), OperatorClock.SYSTEM, "jakarta");
+        var estates = new EstateRegistry(client, List.of(), GivenShards.onlyDefault(), OperatorClock.SYSTEM, "jakarta");
 
         estates.start();
 

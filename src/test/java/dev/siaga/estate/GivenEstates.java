@@ -11,7 +11,7 @@ public final class GivenEstates extends EstateRegistry {
     private final Map<EstateKey, EstateRuntime> given;
 
     public GivenEstates(Map<EstateKey, EstateRuntime> given, OperatorClock clock) {
-        super(null, List.of(), clock, "jakarta");
+        super(null, List.of(), GivenShards.onlyDefault(), clock, "jakarta");
         this.given = given;
     }
 

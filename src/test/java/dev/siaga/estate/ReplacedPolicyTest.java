@@ -44,7 +44,7 @@ class ReplacedPolicyTest implements EstateFollower {
     @BeforeEach
     void replace() {
         GivenEstate.cities().forEach(city -> client.resource(city).create());
-        estates = new EstateRegistry(client, List.of(this), OperatorClock.SYSTEM, "jakarta");
+        estates = new EstateRegistry(client, List.of(this), GivenShards.onlyDefault(), OperatorClock.SYSTEM, "jakarta");
         estates.start();
         first = client.resource(GivenEstate.policy()).create();
         await().until(() -> begun.get() == 1);

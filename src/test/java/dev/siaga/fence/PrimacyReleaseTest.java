@@ -20,6 +20,7 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Shard;
 import dev.siaga.patroni.PatroniAnnotations;
 import dev.siaga.patroni.PatroniParts;
 import dev.siaga.primacy.Primacy;
@@ -229,7 +230,7 @@ class PrimacyReleaseTest {
 
     private final class OneSession extends Sessions {
         OneSession() {
-            super(null, null, clock, "siaga-system");
+            super(null, null, clock, Shard.DEFAULT, "siaga-system");
         }
 
         @Override

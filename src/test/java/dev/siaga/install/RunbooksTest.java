@@ -34,6 +34,7 @@ class RunbooksTest {
     private static final Set<String> WELL = Set.of(
             "Acknowledged",
             "Apart",
+            "Assigned",
             "Asynchronous",
             "Backup",
             "BelowLimit",

@@ -77,6 +77,11 @@ class StatusApartTest {
         }
 
         @Override
+        protected boolean isResponsible(String namespace) {
+            return true;
+        }
+
+        @Override
         public UpdateControl<FailoverPolicy> follow(FailoverPolicy policy, Context<FailoverPolicy> context) {
             String now = phase;
             return reportApart(policy, context, latest -> status(now, latest));

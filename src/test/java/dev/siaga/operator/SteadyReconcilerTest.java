@@ -75,6 +75,11 @@ class SteadyReconcilerTest {
         }
 
         @Override
+        protected boolean isResponsible(String namespace) {
+            return true;
+        }
+
+        @Override
         public UpdateControl<FailoverPolicy> follow(FailoverPolicy policy, Context<FailoverPolicy> context) {
             return report(policy, turn.get());
         }

@@ -20,6 +20,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.fence.Permits;
+import dev.siaga.operator.Shard;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumParser;
@@ -32,16 +33,22 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Renewals while the read of all estates doesn't come. Permits last six seconds, and are renewed every two. */
 class HoldingProofTest {
+    private static final long SESSION = 7;
+    private static final long OTHER_SESSION = 8;
+
     private final TurnedClock clock = new TurnedClock();
     private final EstateRuntime jakarta = GivenEstate.at(clock);
     private final Map<String, KeyValue> documents = new HashMap<>();
@@ -52,14 +59,30 @@ class HoldingProofTest {
     private int readsAwaited;
     private boolean losesAnswer;
 
+    private Duration permitLeft = Duration.ofSeconds(1);
+    private Runnable duringKeepAlive = () -> {};
+    private final List<String> steps = new ArrayList<>();
+
+    private final Sessions sessions = new Sessions(null, null, clock, Shard.DEFAULT, "siaga-system") {
+        @Override
+        public Optional<Proof> renew(Duration length, Duration margin, Consumer<Duration> apiTook) {
+            steps.add("keep-alive");
+            duringKeepAlive.run();
+            return Optional.of(new Proof(SESSION, clock.now(), clock.nanoTime()));
+        }
+    };
+
     private final Permits permits = new Permits(null) {
         @Override
         public Stored read(EstateKey estate) {
-            return new Stored(new Permit.Primary(1, clock.now().plusSeconds(1)), Optional.empty());
+            return new Stored(new Permit.Primary(1, clock.now().plus(permitLeft)), Optional.empty());
         }
 
         @Override
         public Lease store(Lease lease, boolean first) {
+            permitLeft = Duration.between(clock.now(), ((Permit.Primary) Permits.parse(lease)).until());
+            steps.add("permit for " + permitLeft.toSeconds() + " s in session "
+                    + documents.get(KEY.holderKey()).lease());
             return lease;
         }
     };
@@ -72,7 +95,7 @@ class HoldingProofTest {
         }
     };
     private final PrimacyKeeper keeper =
-            new PrimacyKeeper(quorum, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
+            new PrimacyKeeper(quorum, sessions, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
 
     @BeforeEach
     void it_holds_primacy() {
@@ -166,10 +189,39 @@ class HoldingProofTest {
         assertEquals(0, recordsSent);
     }
 
+    @Test
+    void the_key_changes_its_session_only_after_a_new_keep_alive() {
+        heldByOtherSession();
+        assertTrue(renews());
+        assertEquals(List.of("keep-alive", "permit for 6 s in session 7"), steps);
+    }
+
+    @Test
+    void it_stays_where_it_is_if_the_other_session_renews_after_that_keep_alive() {
+        heldByOtherSession();
+        duringKeepAlive = () -> changed(record -> record);
+        assertFalse(renews());
+        assertEquals(OTHER_SESSION, documents.get(KEY.holderKey()).lease());
+    }
+
+    @Test
+    void a_permit_of_a_longer_lease_is_shortened_before_the_key_changes_its_session() {
+        heldByOtherSession();
+        permitLeft = Duration.ofSeconds(13);
+        assertTrue(renews());
+        assertEquals(List.of("permit for 6 s in session 8", "keep-alive"), steps.subList(0, 2));
+        assertEquals(SESSION, documents.get(KEY.holderKey()).lease());
+    }
+
+    private void heldByOtherSession() {
+        perform(new Operation.Put(KEY.holderKey(), QuorumDocuments.holder(JAKARTA, 1), OTHER_SESSION));
+    }
+
     private boolean renews() {
+        permitLeft = permitLeft.toSeconds() == 6 ? Duration.ofSeconds(1) : permitLeft;
         clock.passes(Duration.ofSeconds(2));
         jakarta.observed(GivenEstate.look(clock.now(), false));
-        keeper.renew(jakarta, new Sessions.Proof(7, clock.now(), clock.nanoTime()));
+        keeper.renew(jakarta, new Sessions.Proof(SESSION, clock.now(), clock.nanoTime()));
         return jakarta.permit().equals(new Permit.Primary(1, clock.now().plusSeconds(6)));
     }
 
@@ -190,7 +242,7 @@ class HoldingProofTest {
 
     private void written(String key, String value) {
         revision++;
-        perform(new Operation.Put(key, value, 0));
+        perform(new Operation.Put(key, value, key.equals(KEY.holderKey()) ? SESSION : 0));
     }
 
     private QuorumAnswer<TxnResult> answer(Txn txn) {
@@ -210,6 +262,7 @@ class HoldingProofTest {
         KeyValue pair = documents.get(condition.key());
         return pair != null
                 && (condition.equals(new Compare.ValueIs(pair.key(), pair.value()))
+                        || condition.equals(new Compare.LeaseIs(pair.key(), pair.lease()))
                         || condition.equals(new Compare.ModifiedAt(pair.key(), pair.modRevision())));
     }
 
@@ -219,6 +272,7 @@ class HoldingProofTest {
             return new OperationResult.Stored();
         }
         recordsSent++;
-        return new OperationResult.Found(List.of(documents.get(((Operation.Get) operation).key())));
+        return new OperationResult.Found(Stream.ofNullable(documents.get(((Operation.Get) operation).key()))
+                .toList());
     }
 }

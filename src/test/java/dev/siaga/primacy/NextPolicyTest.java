@@ -9,6 +9,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
+import dev.siaga.estate.GivenShards;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.OperatorClock;
@@ -67,6 +68,7 @@ class NextPolicyTest implements StatusDesk<FailoverPolicy> {
                     null,
                     null,
                     null,
+                    null,
                     new Refusals(new SimpleMeterRegistry()),
                     applied);
         }
@@ -79,7 +81,7 @@ class NextPolicyTest implements StatusDesk<FailoverPolicy> {
 
     private static final class Behind extends EstateRegistry {
         Behind() {
-            super(null, List.of(), OperatorClock.SYSTEM, "jakarta");
+            super(null, List.of(), GivenShards.onlyDefault(), OperatorClock.SYSTEM, "jakarta");
         }
 
         @Override

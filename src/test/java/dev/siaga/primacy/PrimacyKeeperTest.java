@@ -13,6 +13,7 @@ import dev.siaga.estate.GivenEstates;
 import dev.siaga.fence.AdmissionManifest;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
+import dev.siaga.operator.Shard;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.Sessions;
@@ -85,7 +86,7 @@ class PrimacyKeeperTest {
                 readingIsOld = false;
             }
         };
-        return new PrimacyKeeper(quorum, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
+        return new PrimacyKeeper(quorum, null, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
     }
 
     @BeforeEach
@@ -179,7 +180,7 @@ class PrimacyKeeperTest {
     @Test
     void the_first_permit_of_an_epoch_counts_as_a_renewal_and_needs_no_new_look() {
         inTheApi = null;
-        var sessions = new Sessions(quorum, null, clock, "siaga-system") {
+        var sessions = new Sessions(quorum, null, clock, Shard.DEFAULT, "siaga-system") {
             @Override
             public Optional<Proof> current(Duration length) {
                 return Optional.of(new Proof(7, clock.now(), clock.nanoTime()));

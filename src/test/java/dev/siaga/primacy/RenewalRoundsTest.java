@@ -8,6 +8,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Refusals;
+import dev.siaga.operator.Shard;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.model.Permit;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class RenewalRoundsTest {
     private final TurnedClock clock = new TurnedClock();
     private final List<Long> keptAliveAt = new ArrayList<>();
-    private final Sessions sessions = new Sessions(null, null, clock, "siaga-system") {
+    private final Sessions sessions = new Sessions(null, null, clock, Shard.DEFAULT, "siaga-system") {
         @Override
         public Optional<Proof> renew(Duration length, Duration margin, Consumer<Duration> apiTook) {
             keptAliveAt.add(clock.now().getEpochSecond());
@@ -38,7 +39,7 @@ class RenewalRoundsTest {
 
     private final CompletableFuture<Void> othersAnswered = new CompletableFuture<>();
     private final Queue<Long> countedFrom = new ConcurrentLinkedQueue<>();
-    private final PrimacyKeeper keeper = new PrimacyKeeper(null, null, null, null) {
+    private final PrimacyKeeper keeper = new PrimacyKeeper(null, null, null, null, null) {
         @Override
         void renew(EstateRuntime estate, Sessions.Proof session) {
             if (estate.key().equals(GivenEstate.KEY)) {

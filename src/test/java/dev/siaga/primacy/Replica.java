@@ -17,6 +17,7 @@ import dev.siaga.estate.TrafficPlan;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Shard;
 import dev.siaga.patroni.OperatorResource;
 import dev.siaga.patroni.PatroniMembers;
 import dev.siaga.patroni.PatroniParts;
@@ -125,6 +126,7 @@ public final class Replica {
 
     public Replica(
             City self,
+            Shard shard,
             Estate estate,
             OperatorClock clock,
             Etcd etcd,
@@ -139,9 +141,9 @@ public final class Replica {
 
         guard = new StandIns.Bound(api);
         Permits permits = new StandIns.StoredPermits(api);
-        sessions = new StandIns.StoredSessions(etcd, api, clock);
+        sessions = new StandIns.StoredSessions(etcd, api, clock, shard);
         reader = new QuorumReader(new StandIns.Only(members, clock, runtime), etcd, clock, key -> parsed.parser);
-        keeper = new PrimacyKeeper(etcd, permits, reader, METRICS);
+        keeper = new PrimacyKeeper(etcd, sessions, permits, reader, METRICS);
         primacy = new Primacy(etcd, sessions, permits, guard);
         ways = new WayWatcher(api::roundTrip, threads, () -> true);
         moves = new Moves(etcd, sessions);

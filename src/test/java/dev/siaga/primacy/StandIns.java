@@ -8,11 +8,13 @@ import dev.siaga.city.VanishedPods;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.GivenShards;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.fence.AdmissionManifest;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Shard;
 import dev.siaga.patroni.PatroniAnnotations;
 import dev.siaga.patroni.PatroniMembers;
 import dev.siaga.patroni.Recloning;
@@ -73,8 +75,8 @@ final class StandIns {
     static final class StoredSessions extends Sessions {
         private final Replica.Api api;
 
-        StoredSessions(Etcd etcd, Replica.Api api, OperatorClock clock) {
-            super(etcd, null, clock, "siaga-system");
+        StoredSessions(Etcd etcd, Replica.Api api, OperatorClock clock, Shard shard) {
+            super(etcd, null, clock, shard, "siaga-system");
             this.api = api;
         }
 
@@ -119,7 +121,12 @@ final class StandIns {
         private final List<EstateRuntime> estate;
 
         Only(PatroniMembers members, OperatorClock clock, EstateRuntime estate) {
-            super(null, List.of(members), clock, estate.self().name());
+            super(
+                    null,
+                    List.of(members),
+                    GivenShards.onlyDefault(),
+                    clock,
+                    estate.self().name());
             this.estate = List.of(estate);
         }
 

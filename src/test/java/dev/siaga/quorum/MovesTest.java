@@ -22,6 +22,7 @@ import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Shard;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.Loss;
@@ -255,7 +256,7 @@ class MovesTest {
     }
 
     private Moves moves() {
-        return new Moves(quorum, new Sessions(quorum, client, OperatorClock.SYSTEM, "siaga-system") {
+        return new Moves(quorum, new Sessions(quorum, client, OperatorClock.SYSTEM, Shard.DEFAULT, "siaga-system") {
             @Override
             public Optional<Proof> current(Duration length) {
                 return Optional.of(new Proof(5, Instant.now(), System.nanoTime()));

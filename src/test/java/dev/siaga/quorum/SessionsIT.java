@@ -10,6 +10,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -150,7 +151,7 @@ class SessionsIT {
     }
 
     private Sessions replica() {
-        return new Sessions(etcd, operator, OperatorClock.SYSTEM, "siaga-system");
+        return new Sessions(etcd, operator, OperatorClock.SYSTEM, Shard.DEFAULT, "siaga-system");
     }
 
     private static List<Optional<Sessions.Proof>> together(List<Sessions> replicas) throws Exception {

@@ -6,6 +6,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.GivenEstate;
+import dev.siaga.estate.GivenShards;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Place;
 import dev.siaga.operator.Refusals;
@@ -63,7 +64,11 @@ abstract class SliceScenario {
     }
 
     EstateSlices ofAllEstates() {
-        return new EstateSlices(operator, names(), refusals, new EstateRegistry(operator, List.of(), clock, "jakarta"));
+        return new EstateSlices(
+                operator,
+                names(),
+                refusals,
+                new EstateRegistry(operator, List.of(), GivenShards.onlyDefault(), clock, "jakarta"));
     }
 
     /** The estate of a policy that was just applied. */

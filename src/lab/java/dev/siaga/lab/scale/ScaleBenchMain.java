@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * {@code make bench-scale}: so many estates on one operator: how soon it guards all, how evenly it renews
+ * {@code make bench-scale}: so many estates on one operator, or on several shards: how soon it guards all, how evenly it renews
  * their permits, what that costs, and whether they last through an election at the quorum, an upgrade, and the
  * loss of an API server or a city.
- * Arguments: run folder, how many estates, how many of them have their primary elsewhere, their replication.
+ * Arguments: run folder, how many estates, how many of them have their primary elsewhere, their replication, how many shards.
  */
 public final class ScaleBenchMain {
     /** The defaults of a FailoverPolicy. */
@@ -58,13 +58,15 @@ public final class ScaleBenchMain {
     /** Exits with 1 when an aim was missed, or nothing could be measured. */
     public static void main(String[] args) {
         Program.end(() -> measure(
-                Path.of(args[0]), ScaleEstate.many(Integer.parseInt(args[1]), Integer.parseInt(args[2]), args[3])));
+                Path.of(args[0]),
+                ScaleEstate.many(Integer.parseInt(args[1]), Integer.parseInt(args[2]), args[3]),
+                Integer.parseInt(args[4])));
     }
 
-    private static boolean measure(Path run, List<ScaleEstate> estates) throws Exception {
+    private static boolean measure(Path run, List<ScaleEstate> estates, int shards) throws Exception {
         var progress = Progress.printing();
         progress.say("load average of the machine: " + Usage.load());
-        try (var city = ScaleCity.start(run, estates, progress);
+        try (var city = ScaleCity.start(run, estates, shards, progress);
                 var permits = new PermitWatch(city.admin())) {
             var bench = new ScaleBenchMain(city, permits, progress);
             var faults = new ScaleFaults(city, permits, progress);
@@ -74,6 +76,9 @@ public final class ScaleBenchMain {
                 Rest rest = bench.rest();
                 verdicts.add(bench.steady(rest));
                 verdicts.add(bench.cost(rest));
+                if (shards > 1) {
+                    verdicts.add(faults.shardChange());
+                }
                 verdicts.add(faults.election());
                 verdicts.add(faults.lostApiServer());
                 if (verdicts.getFirst().met() && rest.rates().roomForAnotherOperator()) {
@@ -103,13 +108,13 @@ public final class ScaleBenchMain {
 
     /** An operator that finds all estates at once, as after an installation or a restart of its cluster. */
     private Verdict begin() throws Exception {
-        city.startOperator(options());
         var start = Instant.now();
+        city.operators().start(options());
         var used = Duration.ZERO;
         var patience = start.plus(PATIENCE);
         var tell = start;
         while (permits.guarded() + permits.lost() < city.size() && Instant.now().isBefore(patience)) {
-            used = city.operatorCpu();
+            used = city.operators().cpu();
             Thread.sleep(Duration.ofMillis(500));
             if (Instant.now().isAfter(tell)) {
                 tell = Instant.now().plus(TELL_EVERY);

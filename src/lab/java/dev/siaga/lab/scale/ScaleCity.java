@@ -3,16 +3,18 @@ package dev.siaga.lab.scale;
 import static org.awaitility.Awaitility.await;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
-import dev.siaga.incident.OperatorProcess;
+import dev.siaga.estate.Shards;
 import dev.siaga.lab.City;
 import dev.siaga.lab.DeadConnections;
 import dev.siaga.lab.Network;
-import dev.siaga.lab.Niceness;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.SingleCity;
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,11 +45,12 @@ final class ScaleCity implements AutoCloseable {
     private final OtherDatabases databases;
     private final LeaderLocks locks;
     private final QuorumAccess quorum;
-    private OperatorProcess operator;
+    private final ScaleOperators operators;
     private Kwok kwok;
     private OtherCities others;
 
-    private ScaleCity(SingleCity city, Path folder, List<ScaleEstate> estates, Progress progress) throws IOException {
+    private ScaleCity(SingleCity city, Path folder, List<ScaleEstate> estates, int shards, Progress progress)
+            throws IOException {
         this.city = city;
         this.folder = folder;
         this.estates = estates;
@@ -56,7 +59,7 @@ final class ScaleCity implements AutoCloseable {
         locks = new LeaderLocks(city.client(), progress);
         estates.forEach(estate -> clusters.put(estate, cluster(estate)));
         quorum = QuorumAccess.with(city.quorumCredentials());
-        operator = new OperatorProcess(city, folder);
+        operators = new ScaleOperators(city, folder, shards, estates.size());
     }
 
     private ImitatedCluster cluster(ScaleEstate estate) {
@@ -69,7 +72,7 @@ final class ScaleCity implements AutoCloseable {
                 : ImitatedCluster.primary();
     }
 
-    static ScaleCity start(Path run, List<ScaleEstate> estates, Progress progress) throws Exception {
+    static ScaleCity start(Path run, List<ScaleEstate> estates, int shards, Progress progress) throws Exception {
         var folder = fresh(run.toAbsolutePath().resolve("scale"));
         var single = SingleCity.startWithQuorum(folder);
         progress.say("a city's control plane and a quorum over three cities are ready; logs in " + folder);
@@ -77,7 +80,7 @@ final class ScaleCity implements AutoCloseable {
         Network.answerAt(Kwok.PODS);
         Network.answerAt(OtherDatabases.ADDRESSES);
         single.prepareForOperator();
-        var city = new ScaleCity(single, folder, estates, progress);
+        var city = new ScaleCity(single, folder, estates, shards, progress);
         try {
             city.deploy(progress);
             return city;
@@ -91,6 +94,9 @@ final class ScaleCity implements AutoCloseable {
     private void deploy(Progress progress) throws Exception {
         kwok = Kwok.start(admin(), city.kubeconfig(), folder);
         forEach(estate -> create(estate.namespaceManifest()));
+        if (operators.shards() > 1) {
+            forEach(estate -> label(estate.namespace(), operators.shard(estate.number())));
+        }
         forEach(this::deploy);
         await("all Pods to run")
                 .atMost(PATIENCE)
@@ -150,38 +156,37 @@ final class ScaleCity implements AutoCloseable {
                 == 2L * estates.size();
     }
 
-    void startOperator(List<String> options) throws IOException {
-        var certificates = Files.createDirectories(folder.resolve("certificates"));
-        Files.copy(city.quorumCredentials().resolve("ca.crt"), certificates.resolve("ca.crt"));
-        Files.copy(city.quorumCredentials().resolve("client.crt"), certificates.resolve("tls.crt"));
-        Files.copy(city.quorumCredentials().resolve("client.key"), certificates.resolve("tls.key"));
-        start(options);
+    ScaleOperators operators() {
+        return operators;
     }
 
-    /** As a Deployment does it: the old one ends once the new one is ready. */
-    void replaceOperator(List<String> options) throws IOException {
-        try (var old = operator) {
-            operator = new OperatorProcess(city, Files.createDirectories(folder.resolve("upgraded")), 1);
-            start(options);
-            operator.awaitReady();
-            Niceness.reset(operator.pid()); // from now on the permits depend on it
-            old.stop();
-        }
+    /** Labels every fifth namespace with the next shard. Answers the new shard of each. */
+    Map<String, Shard> changeShards() {
+        Map<String, Shard> changed = estates.stream()
+                .filter(estate -> estate.number() % 5 == 0)
+                .collect(Collectors.toMap(ScaleEstate::namespace, estate -> operators.shard(estate.number() + 1)));
+        changed.forEach(this::label);
+        return changed;
     }
 
-    private void start(List<String> options) {
-        operator.start(
-                options,
-                List.of(
-                        "-Dsiaga.certificates=" + folder.resolve("certificates"),
-                        "-Dsiaga.leader.lease=10S",
-                        "-Dsiaga.ways=true",
-                        "-Dsiaga.quorum.endpoints=" + String.join(",", SingleCity.quorumEndpoints())));
+    private void label(String namespace, Shard shard) {
+        admin().namespaces()
+                .withName(namespace)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"labels\": {\"%s\": \"%s\"}}}".formatted(Shard.KEY, shard));
     }
 
-    /** What the processors gave the operator so far. One that has ended keeps nobody waiting. */
-    Duration operatorCpu() {
-        return operator.cpu();
+    /** How many of these estates report that their shard runs them. */
+    long inShard(Map<String, Shard> wanted) {
+        return admin().resources(FailoverPolicy.class).inAnyNamespace().list().getItems().stream()
+                .filter(policy -> Shards.owner(policy)
+                        .filter(owner ->
+                                owner.equals(wanted.get(policy.getMetadata().getNamespace())))
+                        .isPresent())
+                .filter(policy -> policy.getStatus().conditions().stream()
+                        .noneMatch(condition -> condition.getReason().equals("WaitingForShard")))
+                .count();
     }
 
     void freezeQuorum(Duration time) throws InterruptedException {
@@ -189,7 +194,7 @@ final class ScaleCity implements AutoCloseable {
     }
 
     DeadConnections loseApiServer() {
-        return DeadConnections.ofProcess(City.JAKARTA, operator.pid());
+        return DeadConnections.ofProcess(City.JAKARTA, operators.defaultPid());
     }
 
     /** Its operator and its databases; its member of the quorum goes on. */
@@ -248,7 +253,7 @@ final class ScaleCity implements AutoCloseable {
 
     ScaleMeters meters() throws IOException, InterruptedException {
         return ScaleMeters.read(
-                operator,
+                operators.usage(),
                 patroni.asked(),
                 admin(),
                 quorum.metrics(SingleCity.quorumEndpoints().getFirst()));
@@ -279,7 +284,7 @@ final class ScaleCity implements AutoCloseable {
 
     @Override
     public void close() {
-        operator.close();
+        operators.close();
         if (others != null) {
             others.close();
         }

@@ -29,6 +29,23 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
         return survived("scale-election", start);
     }
 
+    /** A fifth of the estates move to the next shard at once. */
+    Verdict shardChange() throws InterruptedException {
+        var start = Instant.now();
+        var wanted = city.changeShards();
+        progress.say("%d namespaces are labelled with another shard".formatted(wanted.size()));
+        while (city.inShard(wanted) < wanted.size() && Instant.now().isBefore(start.plus(RTO))) {
+            Thread.sleep(Duration.ofSeconds(1));
+        }
+        var took = Duration.between(start, Instant.now());
+        var verdict = unnoticed("scale-shard-change", start);
+        var moved = city.inShard(wanted);
+        return verdict.expect(
+                        "estates in their new shard", "moved", moved, "all " + wanted.size(), moved == wanted.size())
+                .tell("until the last was there, s", "took_s", Seconds.seconds(took))
+                .expect("highest epoch", "epoch", permits.highestEpoch(), "1", permits.highestEpoch() == 1);
+    }
+
     /** All requests need new connections at once, and later all watches do. */
     Verdict lostApiServer() throws InterruptedException {
         progress.say("the operator's API server loses power, and another one answers");
@@ -43,7 +60,7 @@ record ScaleFaults(ScaleCity city, PermitWatch permits, Progress progress) {
     Verdict upgrade(List<String> options) throws IOException, InterruptedException {
         progress.say("another operator starts, and the first one ends when that is ready");
         var start = Instant.now();
-        city.replaceOperator(options);
+        city.operators().replaceDefault(options);
         progress.say("the first one has ended");
         return unnoticed("scale-upgrade", start);
     }

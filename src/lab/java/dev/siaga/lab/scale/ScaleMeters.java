@@ -1,6 +1,5 @@
 package dev.siaga.lab.scale;
 
-import dev.siaga.incident.OperatorProcess;
 import dev.siaga.lab.slo.Published;
 import dev.siaga.lab.slo.Usage;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -46,12 +45,12 @@ record ScaleMeters(
         }
     }
 
-    static ScaleMeters read(OperatorProcess operator, long patroniRequests, KubernetesClient admin, String member)
+    static ScaleMeters read(Usage operator, long patroniRequests, KubernetesClient admin, String member)
             throws IOException {
         var api = new Published(admin.raw("/metrics"));
         return new ScaleMeters(
                 Instant.now(),
-                Usage.of(operator.pid()),
+                operator,
                 Usage.of(ProcessHandle.current().pid()).cpuSeconds(),
                 cpuOf("/kube-apiserver"),
                 cpuOf("/etcd"),

@@ -3,9 +3,11 @@ package dev.siaga.incident.desk;
 import dev.siaga.operator.NotYet;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.RetriedCall;
+import dev.siaga.operator.ShardChange;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Declaring;
 import dev.siaga.rules.words.Severity;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -113,6 +116,15 @@ public class CauseReporter {
         names.remove(matter);
         Optional.ofNullable(matters.remove(matter)).ifPresent(RetriedCall::giveUp);
         Optional.ofNullable(observations.remove(matter)).ifPresent(RetriedCall::giveUp);
+    }
+
+    /** What was reported last is out of date by the time a namespace returns from another shard. */
+    void shardChanged(@Observes ShardChange change) {
+        if (!change.responsible()) {
+            Stream.concat(matters.keySet().stream(), names.keySet().stream())
+                    .filter(matter -> matter.namespace().equals(change.namespace()))
+                    .forEach(matter -> forget(matter.namespace(), matter.cause()));
+        }
     }
 
     /** With what this replica saw of it last. After a start that is nothing, and the cause may merely go on. */

@@ -129,6 +129,12 @@ public class IncidentMirror {
 
     private void follow(EstateRuntime estate) {
         EstateKey key = estate.key();
+        if (!estates.shards().isResponsible(key.namespace())) {
+            mirrors.remove(key);
+            departures.remove(key);
+            seen.remove(key.namespace());
+            return;
+        }
         LocalIncidents locals = seen.computeIfAbsent(key.namespace(), _ -> new LocalIncidents(before.orElse(Set.of())));
         if (estate.stopped()) {
             mirrors.computeIfPresent(key, (_, mirror) -> mirror.estate() == estate ? null : mirror);

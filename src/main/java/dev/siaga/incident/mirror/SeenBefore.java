@@ -1,6 +1,7 @@
 package dev.siaga.incident.mirror;
 
 import dev.siaga.operator.Refusal;
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -23,17 +24,19 @@ import org.jboss.logging.Logger;
  */
 @Singleton
 class SeenBefore {
-    static final String NAME = "siaga-incidents-seen";
+    private static final String BASE_NAME = "siaga-incidents-seen";
     private static final String KEY = "uids";
     private static final int MOST = 1000;
     private static final Logger LOG = Logger.getLogger(SeenBefore.class);
 
     private final KubernetesClient client;
+    private final String name;
     private final String namespace;
     private Set<String> written = Set.of();
 
-    SeenBefore(KubernetesClient client, @ConfigProperty(name = "siaga.namespace") String namespace) {
+    SeenBefore(KubernetesClient client, Shard shard, @ConfigProperty(name = "siaga.namespace") String namespace) {
         this.client = client;
+        this.name = shard.objectName(BASE_NAME);
         this.namespace = namespace;
     }
 
@@ -44,7 +47,7 @@ class SeenBefore {
         try {
             written = Optional.ofNullable(client.configMaps()
                             .inNamespace(namespace)
-                            .withName(NAME)
+                            .withName(name)
                             .get())
                     .map(ConfigMap::getData)
                     .map(data -> data.get(KEY))
@@ -55,7 +58,7 @@ class SeenBefore {
             if (e.getCode() <= 0) {
                 throw e;
             }
-            LOG.warnf("the ConfigMap %s/%s can't be read: %s", namespace, NAME, Refusal.words(e));
+            LOG.warnf("the ConfigMap %s/%s can't be read: %s", namespace, name, Refusal.words(e));
         }
         return written;
     }
@@ -70,13 +73,13 @@ class SeenBefore {
         try {
             store(new ConfigMapBuilder()
                     .withNewMetadata()
-                    .withName(NAME)
+                    .withName(name)
                     .withNamespace(namespace)
                     .endMetadata()
                     .addToData(KEY, String.join(" ", now))
                     .build());
         } catch (KubernetesClientException e) {
-            LOG.warnf("the ConfigMap %s/%s can't be written: %s", namespace, NAME, Refusal.words(e));
+            LOG.warnf("the ConfigMap %s/%s can't be written: %s", namespace, name, Refusal.words(e));
         }
         // Tried again with the next change: incidents don't wait for it.
         written = now;

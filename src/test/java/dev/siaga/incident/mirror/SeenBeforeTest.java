@@ -3,6 +3,7 @@ package dev.siaga.incident.mirror;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.api.v1alpha1.Incident;
+import dev.siaga.operator.Shard;
 import dev.siaga.rules.incident.Keeping;
 import dev.siaga.rules.incident.Keeping.Kept;
 import dev.siaga.rules.incident.Keeping.Local;
@@ -56,7 +57,7 @@ class SeenBeforeTest {
     }
 
     private static SeenBefore memory() {
-        return new SeenBefore(client, "siaga-system");
+        return new SeenBefore(client, Shard.DEFAULT, "siaga-system");
     }
 
     private static Incident incident(String uid) {

@@ -1,0 +1,21 @@
+package dev.siaga.estate;
+
+import dev.siaga.operator.Shard;
+import dev.siaga.operator.ShardChange;
+import dev.siaga.operator.ShardSettings;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+
+/** The default shard of a city in which no namespace has a label. */
+public final class GivenShards {
+    private GivenShards() {}
+
+    public static Shards onlyDefault() {
+        var labels = new NamespaceLabels(null, "siaga-system") {
+            @Override
+            void start(Consumer<String> changed) {}
+        };
+        return new Shards(
+                new ShardSettings(Shard.DEFAULT, OptionalInt.empty()), labels, (Consumer<ShardChange>) _ -> {});
+    }
+}
