@@ -35,7 +35,7 @@ public final class Lab implements AutoCloseable {
         witness = layout.witness().map(place -> new LabWitness(place, run, network, quorum));
         everyCity()
                 .forEach(city -> cities.put(
-                        city, new LabCity(city, run, network, quorum, tools, images.toAbsolutePath(), layout.nodes())));
+                        city, new LabCity(city, run, network, quorum, tools, images.toAbsolutePath(), layout)));
         layout.disks().forEach((city, size) -> cities.get(city).limitDisk(size));
     }
 

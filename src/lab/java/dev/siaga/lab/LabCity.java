@@ -23,7 +23,7 @@ public final class LabCity implements AutoCloseable {
     private final NodePool nodes;
     private final KubernetesClient client;
 
-    LabCity(City city, Folder run, Network network, Quorum quorum, Tools tools, Path images, int nodeCount) {
+    LabCity(City city, Folder run, Network network, Quorum quorum, Tools tools, Path images, Layout layout) {
         this.city = city;
         this.network = network;
         folder = run.folder(city.name());
@@ -31,7 +31,7 @@ public final class LabCity implements AutoCloseable {
         processes = new CityProcesses(city, logs);
         controlPlane = new ControlPlane(city, processes, folder, tools);
         this.quorum = quorum;
-        nodes = new NodePool(city, run, controlPlane.pki(), tools, images, nodeCount);
+        nodes = new NodePool(city, run, controlPlane.pki(), tools, images, layout.nodes(), layout.keptAddresses());
         client = Clients.open(kubeconfig());
     }
 

@@ -107,7 +107,13 @@ public final class SingleCity implements AutoCloseable {
     public static SingleCity startWithNodes(Path runFolder, Path images, int nodes) {
         var single = startWithControllers(runFolder);
         single.nodes = Optional.of(new NodePool(
-                City.JAKARTA, Folder.at(runFolder), single.controlPlane.pki(), Tools.installed(), images, nodes));
+                City.JAKARTA,
+                Folder.at(runFolder),
+                single.controlPlane.pki(),
+                Tools.installed(),
+                images,
+                nodes,
+                false));
         single.nodes.orElseThrow().start(single.processes);
         return single;
     }

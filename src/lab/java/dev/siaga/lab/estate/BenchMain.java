@@ -79,7 +79,7 @@ public final class BenchMain {
         // Patroni alone has no user there, and shares the quorum. One operator in each city: elsewhere its replicas
         // have processors of their own.
         try (var running = RunningEstate.start(
-                        run, Layout.THREE.withoutQuorumUsers().withOperators(1), progress);
+                        run, Layout.THREE.withoutQuorumUsers().withOperators(1).withKeptAddresses(), progress);
                 var stretched = StretchedEstate.deploy(running.lab(), progress)) {
             running.judges().close(); // each trial brings its own
             var asynchronous = new BenchContender.Siaga(running, false);
