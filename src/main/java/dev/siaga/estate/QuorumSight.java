@@ -70,7 +70,7 @@ public final class QuorumSight {
     }
 
     /** Whether this replica has had the estate for so short a time that it needn't know all of it. */
-    boolean isNew() {
+    public boolean isNew() {
         return since(started).compareTo(FirstLook.AT_MOST) < 0;
     }
 

@@ -145,12 +145,16 @@ class ShardTakeover {
         }
     }
 
-    /** Whether this replica has seen the database and the quorum, and has renewed the permit if one runs. */
-    static boolean isReady(EstateRuntime estate) {
+    /**
+     * Whether this replica has seen the database and the quorum, and has renewed the permit if one runs. It must have
+     * followed the estate for a while: without earlier WAL positions it would report a replication lag that isn't there.
+     */
+    private static boolean isReady(EstateRuntime estate) {
         Duration permit = estate.estate().timing().permit();
         boolean needsRenewal = estate.permit() instanceof Permit.Primary held
                 && !held.endedAt(estate.clock().now());
-        return estate.permitSight().known()
+        return !estate.sight().isNew()
+                && estate.permitSight().known()
                 && estate.looks().lookedWithin(permit)
                 && estate.sight().readWithin(permit).isPresent()
                 && (!needsRenewal || estate.permitSight().renewedWithin(permit));

@@ -93,7 +93,7 @@ class ShardsIT {
         label("younger", "default");
         soon(() -> assertEquals("WaitingForShard", reason("younger", "ShardAssigned")));
         Patience.throughout(
-                Duration.ofSeconds(3),
+                Duration.ofSeconds(18),
                 () -> assertEquals(
                         Optional.of(new Shard("b")),
                         Shards.owner(policy("younger").get())));
