@@ -167,8 +167,8 @@ spec:
                     - "query"
                     type: "object"
                   wal:
-                    description: "The archive of the write-ahead log. Left out: only\
-                      \ full backups are watched."
+                    description: "The WAL archive. Left out: only full backups are\
+                      \ watched."
                     properties:
                       maxAge:
                         default: "15m"
@@ -276,8 +276,8 @@ spec:
                   headroomPercent:
                     default: 50
                     description: "By how many percent more than the peak the city\
-                      \ can take. Peak and headroom together are the line that measured\
-                      \ requests stay below: 3000 and 50 make 4500."
+                      \ can take. Peak and headroom together are the city's capacity:\
+                      \ 3000 and 50 make 4500."
                     maximum: 500.0
                     minimum: 0.0
                     type: "integer"
@@ -403,7 +403,7 @@ spec:
                 - "query"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "capacity.usualQuery is set without p95Query: it only tells\
+                - message: "capacity.usualQuery is set without p95Query: it only explains\
                     \ why a city is slow; set p95Query, or remove it"
                   rule: "!has(self.usualQuery) || has(self.p95Query)"
                 - message: "capacity.latencyBound must be more than zero: 300ms is\
@@ -417,8 +417,8 @@ spec:
                 properties:
                   cluster:
                     description: "Name of the Cluster in the same namespace. Synchronous\
-                      \ replication needs another name in each city. Fixed while the\
-                      \ estate is guarded."
+                      \ replication needs another name in each city. It can't be changed\
+                      \ while Siaga manages the estate."
                     maxLength: 50
                     minLength: 1
                     pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
@@ -484,8 +484,8 @@ spec:
                     type: "array"
                   perGigabyteOut:
                     description: "What a gigabyte costs that leaves the city for another\
-                      \ one. Left out: what OpenCost says, else nobody knows what\
-                      \ a move of the primary changes."
+                      \ one. Left out: what OpenCost says, or else the cost of a switchover\
+                      \ is unknown."
                     type: "number"
                   prometheus:
                     description: "The Prometheus that scrapes OpenCost in this city's\
@@ -567,8 +567,8 @@ spec:
                 - message: "costs.exchange is to the same currency: remove it, or\
                     \ name the one that all cities are added up in"
                   rule: "!has(self.exchange) || self.exchange.currency != self.currency"
-                - message: "costs.perGigabyteOut must not be negative: 0 if the line\
-                    \ costs nothing by volume"
+                - message: "costs.perGigabyteOut must not be negative: 0 if the network\
+                    \ link costs nothing by volume"
                   rule: "!has(self.perGigabyteOut) || self.perGigabyteOut >= 0.0"
               gateway:
                 description: "Where the other cities send their users when their own\
@@ -618,10 +618,10 @@ spec:
                     - "data"
                     - "pgdata"
                     description: "The volumeClaimTemplates of the members' StatefulSet\
-                      \ that hold the database. Their claims are deleted when this\
-                      \ city's data has forked from the new primary's in a way that\
-                      \ can't be rewound, or needs WAL that the primary has removed,\
-                      \ so that it is cloned anew; no other claim is ever touched."
+                      \ that hold the database. Siaga deletes their PVCs to clone\
+                      \ the city again, if its WAL has diverged and can't be rewound,\
+                      \ or if it needs WAL that the primary has removed. It never\
+                      \ deletes another PVC."
                     items:
                       maxLength: 63
                       minLength: 1
@@ -661,7 +661,8 @@ spec:
                     type: "string"
                   scope:
                     description: "Patroni's scope: the name of the cluster, the same\
-                      \ in every city. Fixed while the estate is guarded."
+                      \ in every city. It can't be changed while Siaga manages the\
+                      \ estate."
                     maxLength: 63
                     minLength: 1
                     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
@@ -670,7 +671,8 @@ spec:
                     default: "cluster-name"
                     description: "The label that Patroni puts on its Pods and on its\
                       \ lock and configuration objects, with the scope as value (Patroni's\
-                      \ kubernetes.scope_label). Fixed while the estate is guarded."
+                      \ kubernetes.scope_label). It can't be changed while Siaga manages\
+                      \ the estate."
                     maxLength: 63
                     minLength: 1
                     type: "string"
@@ -682,11 +684,11 @@ spec:
                     \ or remove caSecret"
                   rule: "!has(self.caSecret) || self.scheme == 'https'"
               publicAddresses:
-                description: "Where the public names of the FailoverPolicy lead when\
-                  \ they lead here, if that differs from what the other cities use."
+                description: "This city's addresses for the public names of the FailoverPolicy,\
+                  \ if they differ from those that the other cities use."
                 properties:
                   gateway:
-                    description: "What leads to the city's services. Left out: gateway.address."
+                    description: "The address of the city's services. Left out: gateway.address."
                     items:
                       maxLength: 253
                       minLength: 2
@@ -697,7 +699,7 @@ spec:
                     minItems: 1
                     type: "array"
                   primary:
-                    description: "What leads to the city's primary database. Left\
+                    description: "The address of the city's primary database. Left\
                       \ out: streaming.host, if that is an IP address or a full host\
                       \ name."
                     items:
@@ -710,7 +712,7 @@ spec:
                     minItems: 1
                     type: "array"
                   readers:
-                    description: "What leads to the city's readable members. Left\
+                    description: "The address of the city's readable members. Left\
                       \ out: streaming.readHost."
                     items:
                       maxLength: 253
@@ -744,7 +746,7 @@ spec:
                       maxLength: 63
                       pattern: "^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$"
                       type: "string"
-                    description: "Labels by which the reporting members are told from\
+                    description: "Labels that distinguish the reporting members from\
                       \ the city's other Patroni members. Tag them nofailover in Patroni.\
                       \ One that answers is enough."
                     maxProperties: 8
@@ -780,7 +782,8 @@ spec:
               services:
                 description: "The services of the city, each with a main and perhaps\
                   \ a backup. Siaga keeps a Service <policy>-<name> for each that\
-                  \ leads to whichever serves. Name the same ones in every city."
+                  \ routes to the instances that work. Name the same ones in every\
+                  \ city."
                 items:
                   properties:
                     backup:
@@ -906,7 +909,7 @@ spec:
                         \ another city come, and before the city's own return, Siaga\
                         \ raises the lowest number of replicas to what they need;\
                         \ after they left it puts back what it found, step by step.\
-                        \ Left out: nobody makes room."
+                        \ Left out: Siaga doesn't scale the service."
                       properties:
                         apiVersion:
                           description: "Its API version. Needed for kinds that Kubernetes\
@@ -972,18 +975,17 @@ spec:
                   \ city's database when it is primary."
                 properties:
                   host:
-                    description: "Host name or IP address that leads to the primary\
-                      \ of this city's Patroni cluster from every other city. Of a\
-                      \ name Siaga follows the addresses."
+                    description: "Host name or IP address at which every other city\
+                      \ reaches this city's primary. Siaga resolves a name again regularly."
                     maxLength: 253
                     minLength: 1
                     pattern: "^[A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?$"
                     type: "string"
                   linkMegabitsPerSecond:
-                    description: "How many megabits per second of write-ahead log\
-                      \ the city's line to the other cities may carry each way. As\
-                      \ a standby the city takes the log once, as primary it sends\
-                      \ it to each of the others. Left out: nobody watches."
+                    description: "How many megabits per second of WAL the city's network\
+                      \ link may carry in each direction. A standby city receives\
+                      \ the WAL once, and the primary city sends it to each of the\
+                      \ others. Left out: the link isn't checked."
                     maximum: 1000000.0
                     minimum: 1.0
                     type: "integer"
@@ -994,18 +996,18 @@ spec:
                     minimum: 1.0
                     type: "integer"
                   readHost:
-                    description: "Host name or IP address that leads to the city's\
-                      \ readable members from every other city, at the same port.\
-                      \ Readers of a city whose own members lag or are gone are sent\
-                      \ there before they are sent to the primary. Left out: nobody\
-                      \ reads here from elsewhere."
+                    description: "Host name or IP address at which every other city\
+                      \ reaches this city's readable members, at the same port. Readers\
+                      \ of a city whose own members lag or are gone are sent there\
+                      \ before they are sent to the primary. Left out: nobody reads\
+                      \ here from elsewhere."
                     maxLength: 253
                     minLength: 2
                     type: "string"
                   slot:
                     description: "The permanent physical replication slot that each\
                       \ other city's Patroni keeps for this city while it is primary,\
-                      \ so that no log is removed before this city has it. Siaga declares\
+                      \ so that no WAL is removed before this city has it. Siaga declares\
                       \ it there."
                     maxLength: 63
                     minLength: 1
@@ -1043,24 +1045,25 @@ spec:
               rule: "!has(self.cloudNativePG) || !has(self.streaming.slot)"
           status:
             description: "What is known of the city: observed in the city itself,\
-              \ read from its beacon elsewhere."
+              \ read from its heartbeat elsewhere."
             properties:
               conditions:
-                description: "Reachable: the city is observed or its beacon is live.\
-                  \ Fenceable: its fence is sound, so that it may hold primacy. Placed:\
-                  \ no two members of its Patroni cluster share a place. ServicesAvailable:\
+                description: "Reachable: the city is polled or sends heartbeats. Fenceable:\
+                  \ fencing works there, so it may become primary. Placed: no two\
+                  \ members of its Patroni cluster share a place. ServicesAvailable:\
                   \ the users of every service are served, here or elsewhere; of another\
-                  \ city: its own instances serve. Replicating: its data is within\
-                  \ the recovery point. With spec.capacity CapacityHeadroom: its requests\
-                  \ are below its line, and the other cities could take them; Responsive:\
-                  \ its p95 is within its bound. With spec.streaming.linkMegabitsPerSecond\
-                  \ LinkHeadroom: the log fits into its line. With spec.backups BackupFresh.\
-                  \ With spec.reporting ReportingAvailable. With spec.costs CostsKnown.\
-                  \ Unknown is what couldn't be measured. Told of the own city only:\
-                  \ ServicesPlaced: the main and the backup instances of each service\
-                  \ are on as many Nodes as there are for them. Budgeted: which PodDisruptionBudgets\
-                  \ keep enough of them at work. ServicesScaled, where a service has\
-                  \ scale: there are as many replicas as the users who come need."
+                  \ city: its own instances serve. Replicating: its replication lag\
+                  \ is within the RPO. With spec.capacity CapacityHeadroom: its requests\
+                  \ are within its capacity, and the other cities could take them;\
+                  \ Responsive: its p95 is within its bound. With spec.streaming.linkMegabitsPerSecond\
+                  \ LinkHeadroom: the WAL fits through its network link. With spec.backups\
+                  \ BackupFresh. With spec.reporting ReportingAvailable. With spec.costs\
+                  \ CostsKnown. Unknown is what couldn't be measured. Reported only\
+                  \ for the operator's own city: ServicesPlaced: the main and the\
+                  \ backup instances of each service are on as many Nodes as there\
+                  \ are for them. Budgeted: which PodDisruptionBudgets keep enough\
+                  \ of them at work. ServicesScaled, where a service has scale: there\
+                  \ are as many replicas as the users who come need."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1072,7 +1075,7 @@ spec:
                       type: "string"
                     observedGeneration:
                       description: "The generation of the spec that this condition\
-                        \ speaks of."
+                        \ describes."
                       type: "integer"
                     reason:
                       description: "One word for why, stable enough for scripts."
@@ -1096,9 +1099,9 @@ spec:
                     description: "The members of its Patroni cluster."
                     type: "number"
                   leading:
-                    description: "What being primary adds, or would add: the log that\
-                      \ is sent to the other cities. A move of the primary changes\
-                      \ the costs by the difference of two cities."
+                    description: "What being primary adds, or would add: the WAL that\
+                      \ is sent to the other cities. A switchover changes the costs\
+                      \ by the difference of two cities."
                     type: "number"
                   perDay:
                     description: "Everything in the city's cluster."
@@ -1117,8 +1120,8 @@ spec:
                     type: "array"
                 type: "object"
               lagBytes:
-                description: "Bytes this city's position is behind the primary city's\
-                  \ last known position."
+                description: "Replication lag in bytes, from the primary city's last\
+                  \ known position."
                 type: "integer"
               lagSeconds:
                 description: "How old what this city has may be, in seconds: since\
@@ -1127,8 +1130,8 @@ spec:
                   \ absent until positions have been followed for long enough."
                 type: "integer"
               lastSeen:
-                description: "When this city was last observed or heard of (RFC 3339).\
-                  \ Updated at most every half minute while nothing changes."
+                description: "When this city was last polled, or sent a heartbeat\
+                  \ (RFC 3339). Updated at most every half minute while nothing changes."
                 type: "string"
               maker:
                 description: "Whose operator made the city's Patroni cluster, such\
@@ -1138,11 +1141,11 @@ spec:
                 description: "Healthy members of all members, such as 2/2."
                 type: "string"
               observedGeneration:
-                description: "The generation of the spec this status speaks of."
+                description: "The generation of the spec that this status describes."
                 type: "integer"
               permitUntil:
-                description: "Until when this city holds primacy (RFC 3339), if it\
-                  \ does."
+                description: "Until when this city has the primary role (RFC 3339),\
+                  \ if it does."
                 type: "string"
               placement:
                 description: "What was done about members that share a place; absent\
@@ -1210,8 +1213,8 @@ spec:
                       type: "string"
                     route:
                       description: "Main, Backup, Nowhere, or the city whose gateway\
-                        \ they go to: where this city's users are sent. Told of the\
-                        \ own city only."
+                        \ they go to: where this city's users are sent. Reported only\
+                        \ for the operator's own city."
                       type: "string"
                     serving:
                       description: "Main, Backup or None: which of the city's own\
@@ -1230,17 +1233,16 @@ spec:
                 description: "PostgreSQL's timeline."
                 type: "integer"
               ways:
-                description: "How long the ways from this city to the others take,\
-                  \ as it measured them while PostgreSQL answered at their streaming\
-                  \ addresses. With synchronous replication a commit waits for the\
-                  \ nearest."
+                description: "The round-trip times from this city to the others, measured\
+                  \ while PostgreSQL answered at their streaming addresses. With synchronous\
+                  \ replication a commit waits for the nearest."
                 items:
                   properties:
                     city:
                       description: "The other city."
                       type: "string"
                     roundTrip:
-                      description: "The way there and back, such as 12ms; absent until\
+                      description: "The round-trip time, such as 12ms; absent until\
                         \ PostgreSQL has answered, which it does where the primary\
                         \ is."
                       type: "string"

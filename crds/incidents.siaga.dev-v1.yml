@@ -113,13 +113,13 @@ spec:
                     type: "array"
                 type: "object"
               calmSince:
-                description: "Since when the measurement that declared it is calm\
+                description: "Since when the measurement that declared it is healthy\
                   \ again. Written by Siaga."
                 maxLength: 40
                 pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})$"
                 type: "string"
               can:
-                description: "Conditions, actions, needs: what stakeholders are told.\
+                description: "A report of conditions, actions and needs for the stakeholders.\
                   \ Give it a new time whenever it changes."
                 properties:
                   actions:
@@ -483,7 +483,7 @@ spec:
                 type: "string"
               respondWithin:
                 description: "Within which time it must be acknowledged before the\
-                  \ next contact is told. By default what the response table says."
+                  \ next contact is notified. By default what the response table says."
                 maxLength: 16
                 minLength: 2
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
@@ -500,7 +500,7 @@ spec:
                       type: "string"
                     role:
                       description: "IncidentCommander (decides), CommunicationsLead\
-                        \ (tells stakeholders) or TechnicalLead (repairs)."
+                        \ (informs stakeholders) or TechnicalLead (repairs)."
                       maxLength: 40
                       minLength: 1
                       type: "string"
@@ -527,7 +527,7 @@ spec:
               settle:
                 default: "10m"
                 description: "How long the measurement that declared it must stay\
-                  \ calm before a SEV3 or SEV4 resolves itself. SEV1 and SEV2 never\
+                  \ healthy before a SEV3 or SEV4 resolves itself. SEV1 and SEV2 never\
                   \ do."
                 maxLength: 16
                 minLength: 2
@@ -561,15 +561,15 @@ spec:
                 minLength: 1
                 type: "string"
               traceID:
-                description: "The OpenTelemetry trace of the move of the primary that\
-                  \ it was declared for, where moves are traced. Written by Siaga."
+                description: "The OpenTelemetry trace of the failover that it was\
+                  \ declared for, if tracing is on. Written by Siaga."
                 maxLength: 32
                 minLength: 32
                 pattern: "^[0-9a-f]{32}$"
                 type: "string"
               updates:
-                description: "What stakeholders were told, oldest first. Due every\
-                  \ 15m at SEV1, 30m at SEV2, 1h at SEV3, 24h at SEV4."
+                description: "The updates for the stakeholders, oldest first. Due\
+                  \ every 15m at SEV1, 30m at SEV2, 1h at SEV3, 24h at SEV4."
                 items:
                   properties:
                     at:
@@ -650,8 +650,7 @@ spec:
                 \ oldSelf.severity"
             - message: "declared can't be changed: all measures count from it"
               rule: "self.declared == oldSelf.declared"
-            - message: "updates can only grow: what stakeholders were told stays on\
-                \ record"
+            - message: "updates can only grow: sent updates stay on record"
               rule: "!has(oldSelf.updates) || (has(self.updates) && self.updates.size()\
                 \ >= oldSelf.updates.size())"
             - message: "reopenings can only grow"
@@ -677,14 +676,14 @@ spec:
                 \ o.role == r.role))"
           status:
             description: "What Siaga makes of it: the phase, the timeline, who was\
-              \ told, how long it took."
+              \ notified, how long it took."
             properties:
               canTold:
-                description: "The time of the CAN report that was told last (RFC 3339)."
+                description: "The time of the CAN report that was sent last (RFC 3339)."
                 type: "string"
               conditions:
                 description: "Accepted: every field of the spec could be honoured.\
-                  \ Notified: everybody who must hear of it has heard. Answered: somebody\
+                  \ Notified: all notifications were delivered. Answered: somebody\
                   \ took it on. Mirrored: another city can go on with it if this one\
                   \ is lost."
                 items:
@@ -698,7 +697,7 @@ spec:
                       type: "string"
                     observedGeneration:
                       description: "The generation of the spec that this condition\
-                        \ speaks of."
+                        \ describes."
                       type: "integer"
                     reason:
                       description: "One word for why, stable enough for scripts."
@@ -712,7 +711,7 @@ spec:
                   type: "object"
                 type: "array"
               deliveries:
-                description: "Which entry was or is to be told to which sink."
+                description: "Which entry was or will be sent to which sink."
                 items:
                   properties:
                     at:
@@ -726,7 +725,7 @@ spec:
                       description: "The number of the timeline's entry."
                       type: "integer"
                     posted:
-                      description: "Since when it is to be told (RFC 3339)."
+                      description: "Since when it waits to be sent (RFC 3339)."
                       type: "string"
                     purpose:
                       description: "Page: somebody is called. News: nobody is. End:\
@@ -755,17 +754,18 @@ spec:
                       description: "Pending, Delivered or GivenUp."
                       type: "string"
                     trouble:
-                      description: "What stood in the way last."
+                      description: "The last error."
                       type: "string"
                   type: "object"
                 maxItems: 100
                 type: "array"
               escalations:
-                description: "How often the next contact was told because nobody acknowledged."
+                description: "How often the next contact was notified because nobody\
+                  \ acknowledged."
                 type: "integer"
               hearers:
-                description: "Each sink that was told of the incident or is to be.\
-                  \ All of them hear of its end."
+                description: "Each sink that was or will be notified of the incident.\
+                  \ All of them are notified of its end."
                 items:
                   properties:
                     pages:
@@ -776,8 +776,8 @@ spec:
                       maxItems: 100
                       type: "array"
                     severity:
-                      description: "The severity that it was told last; absent once\
-                        \ it was told that this is over."
+                      description: "The severity that was sent to it last; absent\
+                        \ once the end was sent."
                       type: "string"
                     sink:
                       description: "The sink, as the notification settings name it."
@@ -809,7 +809,7 @@ spec:
                 description: "How many of spec.observations stand on the timeline."
                 type: "integer"
               observedGeneration:
-                description: "The generation of the spec this status speaks of."
+                description: "The generation of the spec that this status describes."
                 type: "integer"
               openedAt:
                 description: "When it was declared or, if later, reopened for the\
@@ -895,13 +895,12 @@ spec:
                 maxItems: 100
                 type: "array"
               timelineArchive:
-                description: "The ConfigMap that keeps the entries that made room,\
-                  \ each one line of JSON in timeline.jsonl. It goes when the incident\
-                  \ goes."
+                description: "The ConfigMap that keeps the removed entries, each one\
+                  \ line of JSON in timeline.jsonl. It goes when the incident goes."
                 type: "string"
               timelineDropped:
-                description: "How many entries made room for later ones: timelineArchive\
-                  \ keeps them."
+                description: "How many old entries were removed from the timeline:\
+                  \ timelineArchive keeps them."
                 type: "integer"
               timers:
                 description: "When what falls due again and again last fell due."
@@ -917,7 +916,7 @@ spec:
                 maxItems: 8
                 type: "array"
               updatesTold:
-                description: "How many of spec.updates were told."
+                description: "How many of spec.updates were sent."
                 type: "integer"
               worstSeverity:
                 description: "The worst severity it ever had. It decides whether a\

@@ -52,7 +52,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: "One estate: which cities it spans, which of them is primary,\
-          \ and when primacy moves. The same manifest is applied in every city."
+          \ and when it fails over. An estate is one database with its standbys, and\
+          \ a city is one Kubernetes cluster. The same manifest is applied in every\
+          \ city."
         properties:
           spec:
             description: "Who the cities are, how fast a loss must be noticed, and\
@@ -80,7 +82,7 @@ spec:
                     description: "How long a primary goes on while its API server\
                       \ doesn't answer: the agent's --retry-timeout. An asynchronous\
                       \ failover waits that much longer. A city whose agents have\
-                      \ a longer one may not hold primacy."
+                      \ a longer one may not become primary."
                     maxLength: 16
                     minLength: 2
                     pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
@@ -96,7 +98,7 @@ spec:
                     \ >= duration('3s')"
               coolDown:
                 default: "10m"
-                description: "How long after a change of holder no automatic failback\
+                description: "How long after a change of primary no automatic failback\
                   \ happens. It never holds up a failover from a primary that dies."
                 maxLength: 16
                 minLength: 2
@@ -106,10 +108,10 @@ spec:
                 default: "30s"
                 description: "How long the primary city's Patroni cluster may be without\
                   \ a running primary, its own failover included, before the city\
-                  \ gives up primacy. After each change of holder that follows the\
-                  \ last within four times this it is twice as long, up to eightfold,\
-                  \ so that databases that die or are slow in all cities don't keep\
-                  \ primacy going round."
+                  \ releases the primary role. If a failover follows the previous\
+                  \ one within four times this duration, the duration doubles, up\
+                  \ to eightfold. That prevents endless failovers when the databases\
+                  \ of all cities fail."
                 maxLength: 16
                 minLength: 2
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
@@ -125,15 +127,15 @@ spec:
               dryRun:
                 default: false
                 description: "True changes nothing anywhere: what would be done is\
-                  \ shown in status and as an Event. An estate that is already guarded\
-                  \ keeps its leases, and its -rw and -ro Services go on following\
+                  \ shown in status and as an Event. An estate that Siaga already\
+                  \ manages keeps its leases, and its -rw and -ro Services go on following\
                   \ its database."
                 type: "boolean"
               failback:
                 default: "Manual"
                 description: "Whether the primary returns to preferredPrimary by itself,\
-                  \ by a planned move that loses nothing, once that city stands by\
-                  \ again and the cool-down has passed. Manual: ask with switchover."
+                  \ by a switchover, once that city is a standby again and the cool-down\
+                  \ has passed. Manual: ask with switchover."
                 pattern: "^(Manual|Automatic)$"
                 type: "string"
               fence:
@@ -167,28 +169,31 @@ spec:
                   duration: "15s"
                   renewEvery: "3s"
                   margin: "2s"
-                description: "The lease on primacy."
+                description: "How long the primary role lasts, and how often it is\
+                  \ renewed."
                 properties:
                   duration:
                     default: "15s"
-                    description: "How long primacy lasts without renewal. A city that\
-                      \ can't renew stops accepting writes before another may be promoted."
+                    description: "How long the primary role lasts without a renewal.\
+                      \ A city that can't renew stops accepting writes before another\
+                      \ may be promoted."
                     maxLength: 16
                     minLength: 2
                     pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
                     type: "string"
                   margin:
                     default: "2s"
-                    description: "By how much the permit inside the city ends before\
-                      \ the quorum's lease can: the largest difference allowed between\
-                      \ the clocks of the operator and of Patroni in one city."
+                    description: "How much earlier the permit inside the city expires\
+                      \ than the quorum's lease can: the largest difference allowed\
+                      \ between the clocks of the operator and of Patroni in one city."
                     maxLength: 16
                     minLength: 2
                     pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
                     type: "string"
                   renewEvery:
                     default: "3s"
-                    description: "How often the holder renews."
+                    description: "How often the primary city renews it, and each city\
+                      \ sends a heartbeat."
                     maxLength: 16
                     minLength: 2
                     pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
@@ -225,9 +230,9 @@ spec:
                 type: "string"
               onRpoBreach:
                 default: "Hold"
-                description: "What to do when even the best candidate is further behind\
-                  \ the last known primary position than the RPO allows. Hold: stay\
-                  \ read-only and tell a human. Promote: go on and report the loss."
+                description: "What to do when even the best candidate has more replication\
+                  \ lag than the RPO allows. Hold: stay read-only and open an Incident.\
+                  \ Promote: go on and report the loss."
                 pattern: "^(Hold|Promote)$"
                 type: "string"
               onServicesDown:
@@ -236,8 +241,8 @@ spec:
                   \ been down for servicesDownAfter. ReadOnly: its database refuses\
                   \ writes until one works again, and its users read in the nearest\
                   \ city. MovePrimary: the primary moves to the nearest city whose\
-                  \ services work, by a planned move that loses nothing, at most once\
-                  \ after each change of holder and not before coolDown has passed."
+                  \ services work, by a switchover, at most once after each change\
+                  \ of primary and not before coolDown has passed."
                 pattern: "^(ReadOnly|MovePrimary)$"
                 type: "string"
               patroni:
@@ -247,8 +252,8 @@ spec:
                   retryTimeout: "10s"
                 description: "The timing that Patroni is configured with in every\
                   \ city. A city whose Patroni is slower than this is reported and\
-                  \ may not hold primacy, for its fence would be later than others\
-                  \ count on."
+                  \ may not become primary, because it would stop later than the other\
+                  \ cities expect."
                 properties:
                   loopWait:
                     default: "10s"
@@ -284,7 +289,7 @@ spec:
                     \ >= duration('3s')"
               paused:
                 default: false
-                description: "True stops every move of the primary: what would have\
+                description: "True pauses failovers and switchovers: what would have\
                   \ been done is shown in status and as an Event. Leases go on being\
                   \ renewed, so the primary keeps working."
                 type: "boolean"
@@ -311,8 +316,8 @@ spec:
                     type: "string"
                   topologyKey:
                     default: "kubernetes.io/hostname"
-                    description: "The label of Nodes that tells one place from another:\
-                      \ no two members may be at the same place."
+                    description: "The Node label that names a failure domain. No two\
+                      \ members may be in the same one."
                     maxLength: 316
                     minLength: 1
                     pattern: "^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$"
@@ -333,10 +338,10 @@ spec:
                       properties:
                         city:
                           description: "The city whose users this name is for: that\
-                            \ city publishes it, and it leads to where its users are\
-                            \ sent, be that another city. Left out: the name is the\
-                            \ estate's, published by the city that holds primacy,\
-                            \ and leads to where that city's users are sent."
+                            \ city publishes it, and it resolves to where its users\
+                            \ are sent, also if that is another city. Left out: the\
+                            \ name is the estate's, published by the primary city,\
+                            \ and resolves to where that city's users are sent."
                           maxLength: 32
                           minLength: 1
                           type: "string"
@@ -356,8 +361,8 @@ spec:
                           type: "string"
                         to:
                           description: "Primary: where writes go, the publicAddresses.primary\
-                            \ of the city that holds primacy. Readers: where reads\
-                            \ go. Service: the gateway of the city that serves."
+                            \ of the primary city. Readers: where reads go. Service:\
+                            \ the gateway of the city that serves."
                           pattern: "^(Primary|Readers|Service)$"
                           type: "string"
                       required:
@@ -365,20 +370,19 @@ spec:
                       - "to"
                       type: "object"
                       x-kubernetes-validations:
-                      - message: "service says which service a name leads to: give\
+                      - message: "service says which service a name resolves to: give\
                           \ it with to: Service, and only there"
                         rule: "(self.to == 'Service') == has(self.service)"
-                      - message: "the primary has no city of its own: only the city\
-                          \ that holds primacy may publish where writes go; remove\
-                          \ city"
+                      - message: "the primary has no city of its own: only the primary\
+                          \ city may publish where writes go; remove city"
                         rule: "self.to != 'Primary' || !has(self.city)"
                     maxItems: 32
                     minItems: 1
                     type: "array"
                   ttl:
                     default: "30s"
-                    description: "How long resolvers may remember where a name leads.\
-                      \ Some providers have a least value of their own."
+                    description: "How long resolvers may remember the records. Some\
+                      \ providers have a minimum of their own."
                     maxLength: 16
                     minLength: 2
                     pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
@@ -387,7 +391,7 @@ spec:
                 - "names"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "publicNames names a host twice: a name leads to one thing,\
+                - message: "publicNames names a host twice: a name has one target,\
                     \ and one city publishes it"
                   rule: "self.names.all(n, self.names.exists_one(m, m.host == n.host))"
                 - message: "publicNames.ttl must lie between 5s and 1h: users go to\
@@ -403,29 +407,28 @@ spec:
                     \ % 1000 == 0"
               replication:
                 default: "Asynchronous"
-                description: "What a commit waits for. Asynchronous: for nobody in\
-                  \ other cities; a failover may lose the last writes. Synchronous:\
-                  \ until half of all cities, rounded down, have received it from\
-                  \ the primary city; no failover loses an acknowledged write, another\
-                  \ city writes again within seconds, and each commit takes as long\
-                  \ as the way to those cities and back."
+                description: "The replication mode between cities. Asynchronous: a\
+                  \ failover may lose the last writes. Synchronous: each commit waits\
+                  \ until half of all cities, rounded down, have received it. No failover\
+                  \ then loses an acknowledged write, and each commit takes one more\
+                  \ network round trip."
                 pattern: "^(Asynchronous|Synchronous)$"
                 type: "string"
               rpo:
                 default: "10s"
                 description: "Recovery point objective: at most how many seconds of\
                   \ acknowledged writes a failover may lose, counted back from the\
-                  \ primary's last renewal. A primary city that is cut off goes on\
-                  \ acknowledging what its own clients write until its permit ends,\
-                  \ lease.duration - lease.margin at most; that comes on top."
+                  \ primary's last renewal. In a network partition, the primary city\
+                  \ goes on acknowledging its own clients' writes until its permit\
+                  \ expires. That adds at most lease.duration - lease.margin."
                 maxLength: 16
                 minLength: 2
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
                 type: "string"
               rpoBytes:
-                description: "A further bound on the same loss, in bytes of write-ahead\
-                  \ log between the last known position of the primary and the candidate.\
-                  \ Left out: only rpo counts."
+                description: "A further bound on the same loss, in bytes of WAL between\
+                  \ the last known position of the primary and the candidate. Left\
+                  \ out: only rpo counts."
                 minimum: 0.0
                 type: "integer"
               rto:
@@ -455,8 +458,7 @@ spec:
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
                 type: "string"
               switchover:
-                description: "A planned move of the primary, honoured once for an\
-                  \ id."
+                description: "A request for a switchover. Each id is carried out once."
                 properties:
                   id:
                     description: "Any text that is new for each request: a request\
@@ -500,9 +502,9 @@ spec:
               rule: "!has(self.witness) || !(self.witness in self.cities)"
             - message: "cities names a city twice: list each city once"
               rule: "self.cities.all(c, self.cities.exists_one(d, d == c))"
-            - message: "cities of a living estate can't be added or removed, for the\
-                \ cities would not agree on who may be promoted: delete the policy,\
-                \ which leaves the databases at work, and apply it anew; the order\
+            - message: "cities of an existing estate can't be added or removed, because\
+                \ the cities would not agree on who may be promoted: delete the policy,\
+                \ which leaves the databases running, and apply it again; the order\
                 \ may change"
               rule: "self.cities.all(c, c in oldSelf.cities) && oldSelf.cities.all(c,\
                 \ c in self.cities)"
@@ -519,14 +521,13 @@ spec:
                 \ is usual"
               rule: "(self.rto.endsWith('d') ? timestamp(int(self.rto.replace('d',\
                 \ '')) * 86400) - timestamp(0) : duration(self.rto)) > duration('0s')"
-            - message: "rpo must be more than zero: replication between cities is\
-                \ asynchronous; 10s is usual"
+            - message: "rpo must be more than zero: 10s is usual; to lose no acknowledged\
+                \ write, set replication: Synchronous"
               rule: "(self.rpo.endsWith('d') ? timestamp(int(self.rpo.replace('d',\
                 \ '')) * 86400) - timestamp(0) : duration(self.rpo)) > duration('0s')"
             - message: "lease.duration is shorter than Patroni's timing allows: it\
                 \ must be at least lease.renewEvery + lease.margin + patroni.retryTimeout,\
-                \ so that a stall which Patroni rides out doesn't cost the city its\
-                \ primacy"
+                \ so that a pause which Patroni tolerates doesn't cause a failover"
               rule: "has(self.cloudNativePG) || (self.lease.duration.endsWith('d')\
                 \ ? timestamp(int(self.lease.duration.replace('d', '')) * 86400) -\
                 \ timestamp(0) : duration(self.lease.duration)) >= (self.lease.renewEvery.endsWith('d')\
@@ -573,7 +574,8 @@ spec:
                 \ <= duration('24h')"
           status:
             description: "What the operator of this city knows of the estate, what\
-              \ it decided last and why, and how earlier moves went."
+              \ it decided last and why, and how earlier failovers and switchovers\
+              \ went."
             properties:
               conditions:
                 description: "Ready: the estate has one writing primary and streaming\
@@ -582,19 +584,21 @@ spec:
                   \ of the quorum that its loss takes the majority, and the witness\
                   \ answers. QuorumSound: the quorum's members answer, have space,\
                   \ raise no alarm and are new enough, and nothing there is too long\
-                  \ to be Siaga's. Fenced: this city's fence is sound. FreezeCovered:\
+                  \ to be Siaga's. Fenced: fencing works in this city, so it is True\
+                  \ on a healthy primary too. ShardAssigned, if shards are used: the\
+                  \ shard that the namespace's label names runs the estate. FreezeCovered:\
                   \ members of this city that freeze are ended before another may\
                   \ be promoted, even when the operator is dead. PromotionCovered:\
-                  \ so are promotions that are under way when this city loses primacy.\
-                  \ WritesOpen: nothing in Patroni's configuration closes writes here.\
-                  \ Synchronous, while spec.replication asks for that: PostgreSQL\
-                  \ is seen to make commits wait, so no failover loses an acknowledged\
-                  \ write. DnsHealthy, if the quorum or a city has a host name: DNS\
-                  \ answers for it. DiscardPending, while a rewind or a deletion of\
-                  \ data waits. NamesPublished, while spec.publicNames asks for any:\
-                  \ what this city is to publish stands in its DNSEndpoints. Applied,\
-                  \ from the first refusal on: the API server takes all that Siaga\
-                  \ does for the policy."
+                  \ so are promotions that are under way when this city loses the\
+                  \ primary role. WritesOpen: nothing in Patroni's configuration closes\
+                  \ writes here. Synchronous, while spec.replication asks for that:\
+                  \ PostgreSQL is seen to make commits wait, so no failover loses\
+                  \ an acknowledged write. DnsHealthy, if the quorum or a city has\
+                  \ a host name: DNS answers for it. DiscardPending, while a rewind\
+                  \ or a deletion of data waits. NamesPublished, while spec.publicNames\
+                  \ asks for any: what this city is to publish stands in its DNSEndpoints.\
+                  \ Applied, from the first refusal on: the API server takes all that\
+                  \ Siaga does for the policy."
                 items:
                   properties:
                     lastTransitionTime:
@@ -606,7 +610,7 @@ spec:
                       type: "string"
                     observedGeneration:
                       description: "The generation of the spec that this condition\
-                        \ speaks of."
+                        \ describes."
                       type: "integer"
                     reason:
                       description: "One word for why, stable enough for scripts."
@@ -686,17 +690,17 @@ spec:
                 type: "object"
               epoch:
                 description: "The highest epoch this city has seen. It grows by one\
-                  \ with every change of holder."
+                  \ with every change of primary."
                 type: "integer"
               history:
-                description: "The last ten changes of holder, newest first."
+                description: "The last ten changes of primary, newest first."
                 items:
                   properties:
                     completedAt:
                       description: "When the new primary accepted writes (RFC 3339)."
                       type: "string"
                     divergedBytes:
-                      description: "Bytes of log that only the old primary had when\
+                      description: "Bytes of WAL that only the old primary had when\
                         \ it came back; absent until then. They were given up."
                       type: "integer"
                     divergedFrom:
@@ -711,26 +715,26 @@ spec:
                       description: "The epoch that began."
                       type: "integer"
                     from:
-                      description: "The city that held primacy before."
+                      description: "The previous primary city."
                       type: "string"
                     incident:
                       description: "The Incident that this city declared for the failover.\
                         \ If you delete that Incident, it is not declared again."
                       type: "string"
                     lostBytes:
-                      description: "Bytes of log that only the old primary had. Absent\
+                      description: "Bytes of WAL that only the old primary had. Absent\
                         \ as long as that isn't certain: after a failover until the\
                         \ old primary is back and has counted them."
                       type: "integer"
                     lostBytesAtLeast:
-                      description: "While lostBytes is absent: bytes of log that the\
+                      description: "While lostBytes is absent: bytes of WAL that the\
                         \ old primary is known to have had and the new one never received."
                       type: "integer"
                     lostBytesAtMost:
                       description: "While lostBytes is absent: what may be lost, at\
-                        \ the rate at which log was written in the minute before;\
+                        \ the rate at which WAL was written in the minute before;\
                         \ once the old primary is back, up to the end of the segment\
-                        \ in which its log ended."
+                        \ in which its WAL ended."
                       type: "integer"
                     lostSecondsAtMost:
                       description: "While the old primary has not come back: only\
@@ -751,28 +755,28 @@ spec:
                         \ or two."
                       type: "number"
                     startedAt:
-                      description: "When the old primary's city gave its last sign\
-                        \ of life or, if it gave primacy up itself, was last seen\
+                      description: "When the old primary's city sent its last heartbeat\
+                        \ or, if it released the primary role itself, was last seen\
                         \ with a primary (RFC 3339)."
                       type: "string"
                     to:
                       description: "The city that took over."
                       type: "string"
                     traceID:
-                      description: "The move's OpenTelemetry trace, where this city's\
-                        \ operator sends traces."
+                      description: "The OpenTelemetry trace of this change of primary,\
+                        \ where this city's operator sends traces."
                       type: "string"
                   type: "object"
                 maxItems: 10
                 type: "array"
               holder:
-                description: "The city that holds primacy as this city sees it; absent\
-                  \ when nobody does or the quorum can't be asked."
+                description: "The city that has the primary role, as this city sees\
+                  \ it; absent when nobody does or the quorum can't be asked."
                 type: "string"
               ifLost:
                 description: "What would be decided if a city were lost now, for each\
                   \ city and the witness; absent while the quorum can't be asked.\
-                  \ Who would be next is looked at again every half minute."
+                  \ The next primary is calculated again every half minute."
                 items:
                   properties:
                     at:
@@ -793,13 +797,13 @@ spec:
                       description: "One word for why."
                       type: "string"
                     scaling:
-                      description: "Which city would make room for its users; absent\
+                      description: "Which city would scale up for its users; absent\
                         \ where no service says what scales it."
                       items:
                         properties:
                           city:
                             description: "The city to which its users would go; absent\
-                              \ when none has room."
+                              \ when none has the capacity."
                             type: "string"
                           from:
                             description: "How many replicas work there now."
@@ -851,8 +855,7 @@ spec:
               level:
                 description: "Readiness of the estate: Normal, Siaga 3 (degraded,\
                   \ writes are safe), Siaga 2 (one more failure stops writes or loses\
-                  \ more than the recovery point), Siaga 1 (writes stopped or data\
-                  \ at risk)."
+                  \ more than the RPO), Siaga 1 (writes stopped or data at risk)."
                 type: "string"
               levelHistory:
                 description: "The last ten levels as this city saw them, newest first.\
@@ -884,7 +887,7 @@ spec:
                 description: "Since when the level is what it is (RFC 3339)."
                 type: "string"
               observedGeneration:
-                description: "The generation of the spec this status speaks of."
+                description: "The generation of the spec that this status describes."
                 type: "integer"
               phase:
                 description: "Adopting, Primary, Standby, Fencing, AwaitingFence,\
@@ -901,7 +904,7 @@ spec:
                       type: "string"
                     targets:
                       description: "The addresses, or the one other name, that it\
-                        \ leads to."
+                        \ resolves to."
                       items:
                         type: "string"
                       maxItems: 8
@@ -913,24 +916,24 @@ spec:
                 maxItems: 64
                 type: "array"
               quorumID:
-                description: "The cluster ID of the quorum that this city goes by.\
-                  \ An operator that is started and finds another one knows that the\
-                  \ quorum was begun anew or restored from a backup while it was away,\
-                  \ and waits until every city has spoken."
+                description: "The cluster ID of the quorum that this city uses. If\
+                  \ a starting operator finds another ID, the quorum was created again\
+                  \ or restored from a backup. It then waits for a heartbeat from\
+                  \ every city."
                 maxLength: 64
                 type: "string"
               replication:
-                description: "For whom commits wait now, whatever the spec asks for;\
-                  \ absent while the quorum can't be asked."
+                description: "The replication mode that is in effect, whatever the\
+                  \ spec asks for; absent while the quorum can't be asked."
                 properties:
                   commitWait:
                     description: "How long each commit waits for other cities, such\
-                      \ as 12ms: the way to the last of them that is needed, and back.\
-                      \ Absent while commits wait for nobody, or for a city that doesn't\
-                      \ receive."
+                      \ as 12ms: the round trip to the farthest one that is needed.\
+                      \ Absent while replication is asynchronous, or for a city that\
+                      \ doesn't receive."
                     type: "string"
                   inStep:
-                    description: "The other cities that receive the primary's log\
+                    description: "The other cities that receive the primary's WAL\
                       \ now."
                     items:
                       type: "string"

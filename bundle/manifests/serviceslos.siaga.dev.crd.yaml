@@ -113,8 +113,8 @@ spec:
                 - "value"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "canary.label must be a label that tells the canary's series\
-                    \ from the others', such as role or version"
+                - message: "canary.label must be a label that distinguishes the canary's\
+                    \ series from the others, such as role or version"
                   rule: "!self.label.startsWith('__') && !(self.label in ['le', 'quantile'])"
               evaluateEvery:
                 default: "30s"
@@ -462,7 +462,8 @@ spec:
                 description: "PrometheusRule: recording rules for the Prometheus Operator\
                   \ are kept in a PrometheusRule siaga-<name> beside this, and long\
                   \ windows are read from what they record, once that is old enough;\
-                  \ None: they are counted anew each time, which over 30 days is dear."
+                  \ None: they are calculated each time, which is expensive over 30\
+                  \ days."
                 pattern: "^(None|PrometheusRule)$"
                 type: "string"
               recordingLabels:
@@ -637,8 +638,9 @@ spec:
                 \ city isn't summed with another's; remove scope, and each city watches\
                 \ its own limit"
               rule: "!has(self.indicator.saturation) || self.scope == 'City'"
-            - message: "scope can't be changed, for what is counted and whose incident\
-                \ it is change with it: delete the ServiceSLO and create it anew"
+            - message: "scope can't be changed, because it decides what is counted\
+                \ and which city opens the incident: delete the ServiceSLO and create\
+                \ it again"
               rule: "self.scope == oldSelf.scope"
             - message: "objective must lie between 0 and 100, both excluded: with\
                 \ 100 there is no error budget, with 0 nothing can be bad; 99.9 is\
@@ -679,8 +681,8 @@ spec:
                 \ duration('1s') && (self.evaluateEvery.endsWith('d') ? timestamp(int(self.evaluateEvery.replace('d',\
                 \ '')) * 86400) - timestamp(0) : duration(self.evaluateEvery)) <=\
                 \ duration('10m')"
-            - message: "blindAfter must lie between evaluateEvery and 24h: one evaluation\
-                \ that fails is no blindness; 10m is usual"
+            - message: "blindAfter must lie between evaluateEvery and 24h: one failed\
+                \ evaluation should open no Incident; 10m is usual"
               rule: "(self.blindAfter.endsWith('d') ? timestamp(int(self.blindAfter.replace('d',\
                 \ '')) * 86400) - timestamp(0) : duration(self.blindAfter)) >= (self.evaluateEvery.endsWith('d')\
                 \ ? timestamp(int(self.evaluateEvery.replace('d', '')) * 86400) -\
@@ -709,9 +711,8 @@ spec:
               \ last, what is left of the budget, and which tier fires since when."
             properties:
               blind:
-                description: "For which reasons nothing can be judged, and since when;\
-                  \ absent while everything can. One that is over stays for as long\
-                  \ as blindAfter."
+                description: "Why it can't be evaluated, and since when; absent while\
+                  \ everything can. One that is over stays for as long as blindAfter."
                 items:
                   properties:
                     message:
@@ -776,15 +777,15 @@ spec:
                   \ got its first; absent without one."
                 properties:
                   againstObjective:
-                    description: "How much speaks for its failing more often than\
-                      \ the objective allows. Siaga's own notes."
+                    description: "The statistical evidence that it fails more often\
+                      \ than the objective allows. Only Siaga reads this."
                     items:
                       type: "number"
                     maxItems: 8
                     type: "array"
                   againstOthers:
-                    description: "How much speaks for its failing more often than\
-                      \ the others. Siaga's own notes."
+                    description: "The statistical evidence that it fails more often\
+                      \ than the others. Only Siaga reads this."
                     items:
                       type: "number"
                     maxItems: 8
@@ -829,7 +830,7 @@ spec:
                       type: "string"
                     observedGeneration:
                       description: "The generation of the spec that this condition\
-                        \ speaks of."
+                        \ describes."
                       type: "integer"
                     reason:
                       description: "One word for why, stable enough for scripts."
@@ -843,7 +844,7 @@ spec:
                   type: "object"
                 type: "array"
               evidence:
-                description: "What was asked and answered for the last judgement."
+                description: "What was asked and answered in the last evaluation."
                 items:
                   properties:
                     answer:
@@ -866,8 +867,8 @@ spec:
                 description: "The tier or level that fires; absent when none does."
                 properties:
                   calmSince:
-                    description: "Since when it has been calm (RFC 3339): it ends\
-                      \ when that has lasted for two short windows."
+                    description: "Since when it has been below its threshold (RFC\
+                      \ 3339): it ends when that has lasted for two short windows."
                     type: "string"
                   resolveWithin:
                     description: "Within what time it must be settled."
@@ -897,7 +898,7 @@ spec:
                   \ with whatever result."
                 type: "string"
               observedGeneration:
-                description: "The generation of the spec this status speaks of."
+                description: "The generation of the spec that this status describes."
                 type: "integer"
               saturation:
                 description: "The gauge against its limit; for a saturation only."

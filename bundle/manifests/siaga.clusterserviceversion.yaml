@@ -9,8 +9,8 @@ metadata:
     containerImage: "ghcr.io/siaga-dev/siaga:0.1.0"
     description: "Automatic failover of PostgreSQL/Patroni between Kubernetes clusters,\
       \ with a fence that holds when the operator is dead"
-    repository: "https://github.com/siaga-dev/siaga"
-    support: "https://github.com/siaga-dev/siaga/issues"
+    repository: "https://placeholder.example.org/siaga"
+    support: "https://placeholder.example.org/siaga/issues"
     operatorframework.io/suggested-namespace: "siaga-system"
     features.operators.openshift.io/disconnected: "true"
     features.operators.openshift.io/fips-compliant: "false"
@@ -72,15 +72,15 @@ spec:
   - "incident"
   links:
   - name: "Siaga"
-    url: "https://github.com/siaga-dev/siaga"
+    url: "https://placeholder.example.org/siaga"
   - name: "Runbooks"
-    url: "https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md"
+    url: "https://placeholder.example.org/siaga/blob/main/docs/runbooks.md"
   maintainers:
   - name: "Siaga"
-    email: "maintainers@siaga.dev"
+    email: "security@placeholder.example.org"
   provider:
     name: "Siaga"
-    url: "https://github.com/siaga-dev"
+    url: "https://placeholder.example.org/siaga"
   installModes:
   - type: "OwnNamespace"
     supported: false
@@ -95,7 +95,7 @@ spec:
     - kind: "FailoverPolicy"
       displayName: "Failover policy"
       description: "One estate, which cities it spans, which of them is primary, and\
-        \ when primacy moves."
+        \ when it fails over."
       resources:
       - kind: "Lease"
         name: ""
@@ -132,7 +132,7 @@ spec:
       statusDescriptors:
       - path: "holder"
         displayName: "Primary city"
-        description: "The city that holds primacy."
+        description: "The city that has the primary role."
       - path: "level"
         displayName: "Readiness"
         description: "Normal, or Siaga 3, 2 or 1."

@@ -8,8 +8,8 @@ metadata:
     certified: "false"
     containerImage: ghcr.io/siaga-dev/siaga
     description: Automatic failover of PostgreSQL/Patroni between Kubernetes clusters, with a fence that holds when the operator is dead
-    repository: https://github.com/siaga-dev/siaga
-    support: https://github.com/siaga-dev/siaga/issues
+    repository: https://placeholder.example.org/siaga
+    support: https://placeholder.example.org/siaga/issues
     operatorframework.io/suggested-namespace: siaga-system
     features.operators.openshift.io/disconnected: "true"
     features.operators.openshift.io/fips-compliant: "false"
@@ -37,11 +37,11 @@ spec:
   minKubeVersion: 1.30.0
   keywords: [postgresql, patroni, failover, disaster recovery, slo, incident]
   links:
-    - {name: Siaga, url: "https://github.com/siaga-dev/siaga"}
-    - {name: Runbooks, url: "https://github.com/siaga-dev/siaga/blob/main/docs/runbooks.md"}
+    - {name: Siaga, url: "https://placeholder.example.org/siaga"}
+    - {name: Runbooks, url: "https://placeholder.example.org/siaga/blob/main/docs/runbooks.md"}
   maintainers:
-    - {name: Siaga, email: maintainers@siaga.dev}
-  provider: {name: Siaga, url: "https://github.com/siaga-dev"}
+    - {name: Siaga, email: security@placeholder.example.org}
+  provider: {name: Siaga, url: "https://placeholder.example.org/siaga"}
   installModes:
     - {type: OwnNamespace, supported: false}
     - {type: SingleNamespace, supported: false}
@@ -51,7 +51,7 @@ spec:
     owned:
       - kind: FailoverPolicy
         displayName: Failover policy
-        description: One estate, which cities it spans, which of them is primary, and when primacy moves.
+        description: One estate, which cities it spans, which of them is primary, and when it fails over.
         resources:
           - {kind: Lease, name: "", version: v1}
           - {kind: Service, name: "", version: v1}
@@ -70,7 +70,7 @@ spec:
             description: Says what would be done and does nothing.
             x-descriptors: ["urn:alm:descriptor:com.tectonic.ui:booleanSwitch"]
         statusDescriptors:
-          - {path: holder, displayName: Primary city, description: The city that holds primacy.}
+          - {path: holder, displayName: Primary city, description: The city that has the primary role.}
           - {path: level, displayName: Readiness, description: "Normal, or Siaga 3, 2 or 1."}
           - path: phase
             displayName: Phase

@@ -5,7 +5,7 @@ type: application
 version: VERSION
 appVersion: VERSION
 kubeVersion: ">=1.30.0-0"
-home: https://github.com/siaga-dev/siaga
-sources: [https://github.com/siaga-dev/siaga]
+home: https://placeholder.example.org/siaga
+sources: [https://placeholder.example.org/siaga]
 keywords: [postgresql, patroni, failover, operator, slo]
 maintainers: [{name: Siaga}]

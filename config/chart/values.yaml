@@ -68,6 +68,7 @@ guards:
   namespaces: []
 
 image:
+  # A placeholder, which the project doesn't own. Always set your own image (docs/install.md).
   repository: ghcr.io/siaga-dev/siaga
   # The chart's own version if nothing is named.
   tag: ""
@@ -104,7 +105,7 @@ annotations: {}
 podLabels: {}
 podAnnotations: {}
 
-# More settings, as environment variables, such as SIAGA_PAGE_ENABLED: "false". docs/install.md lists them. A list such as
+# More settings, as environment variables, such as SIAGA_PAGE_ENABLED: "false". config/samples/settings.env lists them. A list such as
 # SIAGA_REACH_FORBIDDEN replaces the default: repeat what is to stay.
 # OTEL_EXPORTER_OTLP_ENDPOINT: "http://otel-collector.observability:4317" switches traces on (docs/tracing.md).
 settings: {}

@@ -26,6 +26,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: siaga, app.kubernetes.io/component: operator}
       containers:
         - name: operator
+          # A placeholder, which the project doesn't own. Always replace it with your own image (docs/install.md).
           image: ghcr.io/siaga-dev/siaga
           imagePullPolicy: IfNotPresent # a replica must start while the registry is unreachable
           ports:
@@ -53,7 +54,7 @@ spec:
             httpGet: {path: /q/health/ready, port: http}
             periodSeconds: 5
             timeoutSeconds: 5
-          # A quarter of the limit is heap: enough for a hundred estates, which also want a core. For more, four MiB each beyond that (docs/performance.md). One estate
+          # A quarter of the limit is heap: enough for a hundred estates, which also want a core. For more, four MiB each beyond that (docs/sizing.md). One estate
           # takes far less of a processor than is asked for; but on a Node with none to spare the request is what an operator gets, and who gets none can't renew primacy.
           resources:
             requests: {cpu: 250m, memory: 256Mi}

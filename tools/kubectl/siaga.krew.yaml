@@ -5,7 +5,7 @@ metadata:
   name: siaga
 spec:
   version: vVERSION
-  homepage: https://github.com/siaga-dev/siaga
+  homepage: https://placeholder.example.org/siaga
   shortDescription: See and steer PostgreSQL estates over several cities
   description: |
     Shows the cities of an estate that Siaga keeps, who is primary and what is wrong; explains decisions and what the loss of a city would

@@ -37,10 +37,10 @@ spec:
       project: default
       destination: {server: "{{.server}}", namespace: "{{.namespace}}"}
       sources:
-        - repoURL: https://github.com/siaga-dev/siaga.git # yours, with your overlays
+        - repoURL: https://placeholder.example.org/siaga.git # yours, with your overlays
           targetRevision: main
           path: "{{.path}}/{{.city}}"
-        - repoURL: https://github.com/siaga-dev/siaga.git
+        - repoURL: https://placeholder.example.org/siaga.git
           targetRevision: main
           path: config/gitops/release-gate
       syncPolicy:

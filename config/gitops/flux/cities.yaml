@@ -7,7 +7,7 @@ kind: GitRepository
 metadata: {name: siaga, namespace: flux-system}
 spec:
   interval: 1m
-  url: https://github.com/siaga-dev/siaga.git # yours, with your overlays
+  url: https://placeholder.example.org/siaga.git # yours, with your overlays
   ref: {branch: main}
 ---
 apiVersion: kustomize.toolkit.fluxcd.io/v1

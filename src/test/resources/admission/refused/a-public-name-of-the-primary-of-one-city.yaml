@@ -1,4 +1,4 @@
-# expect: only the city that holds primacy may publish where writes go
+# expect: only the primary city may publish where writes go
 apiVersion: siaga.dev/v1alpha1
 kind: FailoverPolicy
 metadata: {name: orders}

@@ -1,4 +1,4 @@
-# expect: service says which service a name leads to
+# expect: service says which service a name resolves to
 apiVersion: siaga.dev/v1alpha1
 kind: FailoverPolicy
 metadata: {name: orders}

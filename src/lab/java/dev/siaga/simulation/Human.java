@@ -50,7 +50,7 @@ final class Human {
                 });
             }
             // That of a holder tells what its city has of its own; without it a fork can't be told
-            // (docs/protocol.md, "Limits").
+            // (docs/guarantees.md).
             case PERMIT_DELETED -> {
                 if (!(kube.permit() instanceof Permit.Standby)) {
                     yield Optional.empty();

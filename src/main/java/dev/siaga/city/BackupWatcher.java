@@ -51,7 +51,7 @@ class BackupWatcher implements Watcher {
     }
 
     private Finding wal(String namespace, CityBackups.Wal wanted, Instant now) {
-        return new Backups("archived log", DurationText.parse("spec.backups.wal.maxAge", wanted.maxAge()))
+        return new Backups("archived WAL", DurationText.parse("spec.backups.wal.maxAge", wanted.maxAge()))
                 .judge(values.of(namespace, wanted.prometheus(), wanted.query(), now), now);
     }
 

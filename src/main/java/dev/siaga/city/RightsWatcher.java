@@ -20,7 +20,7 @@ import java.util.WeakHashMap;
  */
 @Singleton
 class RightsWatcher implements Watcher {
-    private static final String WHAT = "the operator's rights here";
+    private static final String WHAT = "the operator's RBAC permissions here";
     /** As long as nothing is missing. */
     private static final Duration AGAIN = Duration.ofMinutes(5);
 

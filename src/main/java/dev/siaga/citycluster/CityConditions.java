@@ -39,7 +39,7 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
     /** Their messages tell numbers that change all the time. */
     private static final Set<String> COUNTING = Set.of(REPLICATING, LINK, CAPACITY, RESPONSIVE, BACKUP, SCALED, COSTS);
 
-    private static final String NOT_LOOKED = "the city's operator hasn't looked yet";
+    private static final String NOT_LOOKED = "the city's operator hasn't polled it yet";
 
     /** What the manifest asks for. */
     static List<String> wanted(CityClusterSpec spec) {

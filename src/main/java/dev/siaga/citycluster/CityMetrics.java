@@ -41,7 +41,7 @@ class CityMetrics {
                         .orElse(OptionalDouble.empty()));
         set(
                 new Series(estate.key(), name, "siaga.city.capacity.requests.per.second"),
-                "The line that a city's requests per second stay below: its peak and its headroom, or what its services can be scaled to",
+                "A city's capacity in requests per second: its peak and its headroom, or what its services can be scaled to",
                 line(city, estate, name));
         set(
                 new Series(estate.key(), name, "siaga.replication.lag.seconds"),

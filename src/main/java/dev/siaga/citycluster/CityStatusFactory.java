@@ -128,7 +128,7 @@ final class CityStatusFactory {
                 "Fenceable",
                 b.ineligibleReason().isEmpty(),
                 b.ineligibleReason().isEmpty() ? "Sound" : "FenceUnsound",
-                b.ineligibleReason().orElse("the city stops accepting writes when its permit ends")));
+                b.ineligibleReason().orElse("the city stops accepting writes when its permit expires")));
         all.addAll(PlacementStatus.conditions(conditions, b, placed));
         services.condition(conditions).ifPresent(all::add);
         scaled.map(found -> CityConditions.condition(conditions, CityConditions.SCALED, found))
@@ -138,7 +138,7 @@ final class CityStatusFactory {
 
     private static CityClusterStatus silent(CityCluster city, City name) {
         Conditions conditions = conditions(city);
-        String silent = name + " is not heard of at the quorum";
+        String silent = name + " sends no heartbeat to the quorum";
         Stream<Condition> unknown = Stream.concat(
                         Stream.of("Fenceable", "Placed"), CityConditions.wanted(city.getSpec()).stream())
                 .map(type -> conditions.unknown(type, "Silent", silent));

@@ -78,7 +78,7 @@ final class Clocks {
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException _) {
-            throw new Problem("Patroni's lock tells no time that can be read: " + text);
+            throw new Problem("Patroni's lock has no readable timestamp: " + text);
         }
     }
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         name = "cost",
         aliases = "costs",
         description =
-                "What a day costs in each city, of its database and of each service, and what a move of the primary would change.")
+                "What a day costs in each city, of its database and of each service, and what a switchover would change.")
 final class CostCommand extends EstateCommand implements Runnable {
     private record Asked(FailoverPolicy policy, List<CityCluster> cities) {}
 

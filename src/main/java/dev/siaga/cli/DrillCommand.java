@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "drill",
         description = {
-            "Move the primary to another city and back, and record the exercise as an Incident (SEV4).",
+            "Run a switchover to another city and back, and record the drill as an Incident (SEV4).",
             "Needs the contexts of both cities: --context jakarta,bandung, or --contexts. Nothing begins unless the estate is Normal and the window leaves time to return."
         })
 final class DrillCommand extends EstateCommand implements Callable<Integer> {
@@ -119,8 +119,8 @@ final class DrillCommand extends EstateCommand implements Callable<Integer> {
             }
             Move.pause();
         }
-        throw new Problem(
-                "the estate is not Normal %d s after the move: see kubectl siaga status".formatted(CALM.toSeconds()));
+        throw new Problem("the estate is not Normal %d s after the switchover: see kubectl siaga status"
+                .formatted(CALM.toSeconds()));
     }
 
     private Boolean note(Cluster cluster, String incident, String text) {

@@ -34,7 +34,7 @@ record DrillPlan(String policy, String home, String from, String there) {
                             sight.status()
                                     .map(FailoverPolicyStatus::levelReasons)
                                     .map(reasons -> String.join("; ", reasons))
-                                    .orElse("nobody has looked yet")));
+                                    .orElse("no operator has reported on it yet")));
         });
         worst(sights).ifPresent(incident -> {
             throw new Problem("the incident %s (%s) is open: end it first"
@@ -61,7 +61,7 @@ record DrillPlan(String policy, String home, String from, String there) {
                 .map(Sight::context)
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "none of the contexts is that of %s, where the way back is asked for: name both cities' contexts with --context"
+                        "none of the contexts is that of %s, where the switchover back is requested: name both cities' contexts with --context"
                                 .formatted(to)));
     }
 }

@@ -23,7 +23,7 @@ final class ExplainCommand extends EstateCommand implements Callable<Integer> {
             names = "--if-lost",
             paramLabel = "CITY",
             description =
-                    "Only what the loss of this city, or of the witness, would lead to. Exit code 1 when nobody would be primary, commits would wait, or the answer is outdated.")
+                    "Show only what would happen if this city, or the witness, were lost. Exit code 1 when nobody would be primary, commits would wait, or the answer is outdated.")
     private Optional<String> lost = Optional.empty();
 
     @Override
@@ -34,7 +34,7 @@ final class ExplainCommand extends EstateCommand implements Callable<Integer> {
     private int explain(Cluster cluster) {
         FailoverPolicy policy = cluster.meant(FailoverPolicy.class, estate());
         FailoverPolicyStatus status = Optional.ofNullable(policy.getStatus())
-                .orElseThrow(() -> new Problem("no operator has looked at it yet"));
+                .orElseThrow(() -> new Problem("no operator has reported on it yet"));
         Instant now = Instant.now();
         Optional<String> outdated = Sight.outdated(cluster, policy, now);
         if (lost.isEmpty()) {

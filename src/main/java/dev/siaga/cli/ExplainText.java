@@ -40,7 +40,7 @@ final class ExplainText {
         lines.addAll(
                 losses.isEmpty()
                         ? List.of(
-                                "what a loss would lead to isn't known: the quorum can't be asked, or nobody was primary yet")
+                                "the effect of a loss is unknown: the quorum is unreachable, or no city has been primary yet")
                         : losses(losses, now));
         return lines;
     }
@@ -80,7 +80,7 @@ final class ExplainText {
     /** Which city scales what to how many for a lost city's users, and whether that is enough. */
     private static String room(String lost, Scaling s) {
         if (s.city() == null) {
-            return "users of %s in %s: %s".formatted(s.service(), lost, Words.bad("no city has room for them"));
+            return "users of %s in %s: %s".formatted(s.service(), lost, Words.bad("no city has the capacity for them"));
         }
         String change = s.to().equals(s.from())
                 ? "keeps %d replicas".formatted(s.from())

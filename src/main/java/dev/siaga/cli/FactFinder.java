@@ -267,7 +267,7 @@ final class FactFinder {
         }
         FailoverPolicyStatus status = Optional.ofNullable(policy.getStatus())
                 .filter(seen -> seen.holder() != null)
-                .orElseThrow(() -> new Problem("no city holds primacy, so nobody knows who would come next"));
+                .orElseThrow(() -> new Problem("no city has the primary role, so the next primary is unknown"));
         FailoverPolicyStatus.Loss loss = Optional.ofNullable(status.ifLost()).stream()
                 .flatMap(List::stream)
                 .filter(each -> each.city().equals(status.holder()))

@@ -32,9 +32,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "fence",
         description = {
-            "Break glass: end a city's right to accept writes now, and keep it from primacy until that is lifted.",
-            "The permit in the city's own cluster is written as ended, so the primary stops, whether an operator lives or not. "
-                    + "Operators that live then move the primary to another city; switchover does that without an outage.",
+            "Fence a city in an emergency: it stops accepting writes now, and can't become primary until you use --lift.",
+            "It makes the permit in the city's own cluster expire, so the primary stops even if no operator runs. "
+                    + "The other cities then fail over, which can lose the last writes. A switchover loses none.",
             "Asks to type the city's name."
         })
 final class FenceCommand extends ClusterCommand implements Callable<Integer> {
@@ -65,7 +65,7 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
             description = "The city's name once more, instead of being asked for it.")
     private Optional<String> confirmation = Optional.empty();
 
-    @Option(names = "--lift", description = "Let the city be primary again. It moves nothing by itself.")
+    @Option(names = "--lift", description = "Allow the city to become primary again. This starts no switchover.")
     private boolean lift;
 
     @Override
@@ -80,7 +80,7 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
         output().lines(List.of(
                 barred
                         ? city + " may be primary again"
-                        : "%s isn't barred in the context %s: a bar is lifted in the city's own context"
+                        : "%s isn't fenced by hand in the context %s: use the city's own context for --lift"
                                 .formatted(city, cluster.context())));
         return 0;
     }
@@ -102,11 +102,11 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
         LocalCity local = mapped.local();
         permits.end(permit, timing.margin());
         output().lines(List.of(
-                Words.bad("the permit of %s has ended".formatted(city))
+                Words.bad("the permit of %s has expired".formatted(city))
                         + (local.cloudNativePg()
                                 ? ": the fencing agent stops the primary"
                                 : ": Patroni demotes itself"),
-                "  %s stays barred from primacy until kubectl siaga fence %s --lift".formatted(city, city)));
+                "  %s can't become primary until kubectl siaga fence %s --lift".formatted(city, city)));
         return await(
                 local.cloudNativePg()
                         ? () -> ClusterObjects.writers(cluster, local)
@@ -173,22 +173,22 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
         throw new Problem(
                 seen.writing().isEmpty()
                         ? local.cloudNativePg() ? withoutAgents(seen) : unseen(seen)
-                        : "%s still accepts writes by its own report, %d s after the permit ended: if that is frozen, delete the Pod; its lock is refused by the API server all the same"
+                        : "%s still accepts writes by its own report, %d s after the permit expired: if it is frozen, delete the Pod. The API server already refuses its leader lock"
                                 .formatted(String.join(", ", seen.writing()), patience.toSeconds()));
     }
 
     private String unseen(Writers seen) {
-        return "the permit has ended, but whether %s still accepts writes can't be seen from here: %s. Ask its members: patronictl list"
+        return "the permit has expired, but whether %s still accepts writes can't be seen from here: %s. Ask its members: patronictl list"
                 .formatted(
                         city,
                         seen.members() == 0
                                 ? "none of its Pods is found by the CityCluster's spec.patroni"
-                                : "Patroni's annotation \"status\" tells no role of "
+                                : "Patroni's annotation \"status\" has no role for "
                                         + String.join(", ", seen.unknown()));
     }
 
     private String withoutAgents(Writers seen) {
-        return "the permit has ended, but whether %s still accepts writes can't be seen from here: %s. Read the log of the container siaga-agent in its Pods"
+        return "the permit has expired, but whether %s still accepts writes can't be seen from here: %s. Read the log of the container siaga-agent in its Pods"
                 .formatted(
                         city,
                         seen.members() == 0

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "history",
-        description = "The moves of the primary: from where, why, how long nobody could write, and what it cost.")
+        description = "Show the last failovers and switchovers, with their cause, their outage and their data loss.")
 final class HistoryCommand extends EstateCommand implements Runnable {
     @Override
     public void run() {

@@ -105,7 +105,7 @@ final class IncidentCommand {
         }
     }
 
-    @Command(name = "declare", description = "Declare an incident. Whoever the routes name is told at once.")
+    @Command(name = "declare", description = "Declare an incident. Its contacts are notified at once.")
     static final class Declare extends ClusterCommand implements Runnable {
         @Mixin
         private Who who;

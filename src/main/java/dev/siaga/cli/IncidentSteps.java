@@ -127,7 +127,7 @@ final class IncidentSteps {
         abstract Map<String, Object> saying(IncidentSpec spec, Map<String, Object> deed);
     }
 
-    @Command(name = "update", description = "Tell the stakeholders how it stands.")
+    @Command(name = "update", description = "Send a status update to the stakeholders.")
     static final class Update extends Saying {
         @Override
         Map<String, Object> saying(IncidentSpec spec, Map<String, Object> deed) {

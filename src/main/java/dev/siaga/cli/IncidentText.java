@@ -30,7 +30,8 @@ final class IncidentText {
         Optional.ofNullable(spec.affected()).ifPresent(affected -> lines.add("  touches " + affected(affected)));
         Optional.ofNullable(spec.traceID()).ifPresent(id -> lines.add("  trace " + Words.plain(id)));
         Optional.ofNullable(incident.getStatus())
-                .ifPresentOrElse(status -> told(lines, status), () -> lines.add("  no operator has looked at it yet"));
+                .ifPresentOrElse(
+                        status -> told(lines, status), () -> lines.add("  no operator has reported on it yet"));
         Optional.ofNullable(spec.can()).ifPresent(can -> can(lines, can));
         Optional.ofNullable(spec.postmortem()).ifPresent(postmortem -> learned(lines, postmortem));
         return lines;

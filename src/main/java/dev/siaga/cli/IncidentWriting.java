@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 final class IncidentWriting {
     private IncidentWriting() {}
 
-    @Command(name = "can", description = "Report conditions, actions and needs: what stakeholders are told.")
+    @Command(name = "can", description = "Send a CAN report (conditions, actions, needs) to the stakeholders.")
     static final class Can extends IncidentSteps.Step {
         @Option(
                 names = "--type",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Write the manifests of an estate for the Patroni clusters, or the Clusters of CloudNativePG, that are there already.",
-            "Looks into the context of each city, or only into those that --context names; what it can't see is marked CHANGE-ME. It changes nothing in any cluster: read the manifests, then apply them in every city."
+            "It reads the context of each city, or only those that --context names. What it can't find is marked CHANGE-ME. It changes nothing in any cluster: read the manifests, then apply them in every city."
         })
 final class InitCommand extends ClusterCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ESTATE", description = "How the FailoverPolicy is to be called.")

@@ -169,7 +169,7 @@ final class InitManifests {
                   preferredPrimary: %s
                   rto: 3m
                   rpo: 10s
-                  onRpoBreach: Hold # rather no writes than losing more than rpo; Promote for the other way round
+                  onRpoBreach: Hold # no failover if it would lose more than rpo; with Promote it happens anyway
                   %s
                   %s
                   dryRun: true # says what it would do; remove it in every city once kubectl siaga doctor finds no fault

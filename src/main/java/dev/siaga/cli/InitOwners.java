@@ -66,7 +66,7 @@ final class InitOwners {
             case ZALANDO ->
                 List.of(
                         "Zalando's operator made these Patroni clusters. Siaga changes none of its postgresql resources, so GitOps has nothing to ignore there.",
-                        "Leave spec.standby of each as it is, also after a move: to add or remove it restarts the members.");
+                        "Leave spec.standby of each as it is, also after a failover: adding or removing it restarts the members.");
             case PERCONA, CRUNCHY ->
                 List.of(
                         "%s's operator made these Patroni clusters. Siaga moves the primary by %s of its %s."

@@ -13,7 +13,7 @@ import picocli.CommandLine.ScopeType;
  */
 @Command(
         name = "kubectl siaga",
-        description = "See and steer estates that Siaga keeps.",
+        description = "Inspect and control PostgreSQL failover between Kubernetes clusters.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Version.class,

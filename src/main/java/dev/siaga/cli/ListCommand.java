@@ -29,7 +29,7 @@ abstract class ListCommand<T extends HasMetadata> extends ClusterCommand impleme
             description = "Only those with these labels, such as team=orders.")
     private String selector;
 
-    @Option(names = "--no-headers", description = "Without the line above the table.")
+    @Option(names = "--no-headers", description = "Don't print the table's header.")
     private boolean bare;
 
     @Option(

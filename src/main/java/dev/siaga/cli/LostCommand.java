@@ -82,11 +82,11 @@ final class LostCommand extends EstateCommand implements Runnable {
 
     /** Only a measured loss of zero bytes is a result. Whatever is unknown is an error, so that no script takes it for an empty list. */
     private void nothingKept(Optional<FailoverPolicyStatus.Move> known) {
-        FailoverPolicyStatus.Move move = known.orElseThrow(
-                () -> new Problem("there is no such failover: kubectl siaga history shows the last ten moves"));
+        FailoverPolicyStatus.Move move = known.orElseThrow(() -> new Problem(
+                "there is no such failover: kubectl siaga history shows the last ten failovers and switchovers"));
         if (!Long.valueOf(0).equals(move.lostBytes())) {
             throw new Problem(
-                    "what epoch %d lost is unknown here: no copy of the WAL of %s is listed. Name that city's context. It keeps the WAL when it is back and is rewound, if it has the guards; kubectl siaga discard shows its copies"
+                    "what epoch %d lost is unknown here: no copy of the WAL of %s is listed. Name that city's context. It keeps the WAL when it is back and is rewound, if it has the guard scripts; kubectl siaga discard shows its copies"
                             .formatted(move.epoch(), move.from()));
         }
         output().structured(

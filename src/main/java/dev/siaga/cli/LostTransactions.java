@@ -70,8 +70,9 @@ record LostTransactions(
     static LostTransactions read(Cluster cluster, KeptCopy copy) {
         String where = "%s in the Pod %s".formatted(copy.name(), copy.member());
         if (copy.transactions() == null) {
-            throw new Problem("the WAL is kept in %s, but its guard couldn't read it: run lost-transactions.py there"
-                    .formatted(where));
+            throw new Problem(
+                    "the WAL is kept in %s, but the guard script couldn't read it: run lost-transactions.py there"
+                            .formatted(where));
         }
         List<Transaction> listed = copy.transactions() == 0
                 ? List.of()

@@ -41,7 +41,7 @@ record Move(String policy, String to, String id) {
             return Optional.of(to + " is primary already");
         }
         if (Boolean.TRUE.equals(policy.getSpec().paused())) {
-            return Optional.of("the estate is paused, so nothing moves: kubectl siaga resume");
+            return Optional.of("the estate is paused, so no switchover can start: run kubectl siaga resume");
         }
         return leads(policy)
                 ? Optional.empty()
@@ -60,7 +60,7 @@ record Move(String policy, String to, String id) {
             }
             if (id.equals(status.switchoverId()) && status.holder() != null) {
                 throw new Problem(
-                        "the move to %s was given up, and %s is primary: see why with kubectl describe failoverpolicy %s -n %s, then ask again"
+                        "the switchover to %s was cancelled, and %s is primary: see why with kubectl describe failoverpolicy %s -n %s, then ask again"
                                 .formatted(to, status.holder(), policy, cluster.namespace()));
             }
             String now = Optional.ofNullable(status.lastDecision())

@@ -15,14 +15,14 @@ abstract class Pausing extends EstateCommand implements Runnable {
     @Command(
             name = "pause",
             description =
-                    "Stop every move of the primary. Name the contexts of all cities: a city that isn't paused may still take over.")
+                    "Pause failovers and switchovers. Name the contexts of all cities: a city that isn't paused may still take over.")
     static final class Pause extends Pausing {
         Pause() {
             super(true);
         }
     }
 
-    @Command(name = "resume", description = "Let the primary move again.")
+    @Command(name = "resume", description = "Allow failovers and switchovers again.")
     static final class Resume extends Pausing {
         Resume() {
             super(false);

@@ -23,15 +23,15 @@ record PermitEnding(Cluster cluster, EstateKey estate, String city) {
     Lease running() {
         Lease lease = cluster.find(Lease.class, estate.permitName())
                 .orElseThrow(() -> new Problem(
-                        "there is no permit in the namespace %s (context %s): this estate was never guarded here, so nothing can be ended"
+                        "there is no permit in the namespace %s (context %s): Siaga has never managed this estate here, so it can't be fenced"
                                 .formatted(estate.namespace(), cluster.context())));
         String holder = lease.getSpec().getHolderIdentity();
         if (!city.equals(holder)) {
-            throw new Problem("the context %s leads to the cluster of %s: name the context of %s"
+            throw new Problem("the context %s is the cluster of %s: name the context of %s"
                     .formatted(cluster.context(), holder, city));
         }
         if (!(Permits.parse(lease) instanceof Permit.Primary)) {
-            throw new Problem("%s has no permit to accept writes: it stands by".formatted(city));
+            throw new Problem("%s has no permit to accept writes: it is a standby".formatted(city));
         }
         return lease;
     }
@@ -45,7 +45,7 @@ record PermitEnding(Cluster cluster, EstateKey estate, String city) {
             }
             read = running();
         }
-        throw new Problem("the permit is written by others all the time: nothing was ended, try again");
+        throw new Problem("the permit changed during every attempt, so the city isn't fenced: try again");
     }
 
     static Lease ended(Lease permit, Instant end) {

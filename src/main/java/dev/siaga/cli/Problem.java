@@ -22,7 +22,7 @@ class Problem extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         Conflict() {
-            super("somebody else has just changed it: look, and try again");
+            super("somebody else has just changed it: check it, and try again");
         }
     }
 }

@@ -42,7 +42,7 @@ final class ShippedGuards {
     static String manifest(String namespace) {
         var text = new StringBuilder("""
         ---
-        # The guards for the database's Pods. Mount them into every member: kubectl siaga doctor says how.
+        # The guard scripts for the database's Pods. Mount them into every member: kubectl siaga doctor says how.
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: %s, namespace: %s, labels: {%s: "%d"}}

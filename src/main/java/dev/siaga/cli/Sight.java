@@ -122,7 +122,7 @@ record Sight(
     String view() {
         return status().map(
                         status -> "%s under epoch %s".formatted(Words.or(status.holder()), Words.or(status.epoch())))
-                .orElse("no operator has looked yet");
+                .orElse("no operator has reported yet");
     }
 
     List<HasMetadata> objects() {

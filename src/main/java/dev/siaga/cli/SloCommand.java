@@ -118,7 +118,7 @@ final class SloCommand {
         String verdict = switch (said.getStatus()) {
             case "True" -> Words.good("healthy");
             case "False" -> Words.warning("worse");
-            default -> "not judged";
+            default -> "not evaluated";
         };
         return "canary %s: %s".formatted(verdict, Words.plain(said.getMessage()));
     }

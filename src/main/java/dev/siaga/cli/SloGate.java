@@ -23,7 +23,7 @@ final class SloGate extends ClusterCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "MINUTES",
             defaultValue = "30",
-            description = "How many minutes to wait at most (default: 30); 0 only looks.")
+            description = "How many minutes to wait at most (default: 30); With 0 it checks once.")
     private int minutes;
 
     @Override

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         name = "import",
         description = {
             "Write ServiceSLOs for the service levels that a file of OpenSLO, Sloth or Pyrra defines, to standard output.",
-            "What has no counterpart is said on standard error, a line for each. It speaks to no cluster: read what it wrote, then apply it."
+            "What can't be converted is reported on standard error. It contacts no cluster: read what it wrote, then apply it."
         })
 final class SloImport implements Callable<Integer> {
     private static final int LONGEST_LINE = 2048;

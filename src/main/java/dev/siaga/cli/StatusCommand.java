@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Who is primary, how far behind the others are, what is wrong, and what is left of the budgets.",
+            "Show the primary city, the replication lag of the others, current problems and the error budgets.",
             "Exit code 0: Normal, and all contexts that were asked agree. 1: not."
         })
 final class StatusCommand extends EstateCommand implements Callable<Integer> {

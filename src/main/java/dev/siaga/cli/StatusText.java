@@ -52,7 +52,7 @@ final class StatusText {
         String name =
                 policy.getMetadata().getNamespace() + "/" + policy.getMetadata().getName();
         if (status == null) {
-            return List.of("@|bold " + name + "|@   " + Words.bad("no operator has looked at it yet"));
+            return List.of("@|bold " + name + "|@   " + Words.bad("no operator has reported on it yet"));
         }
         List<String> lines = new ArrayList<>();
         lines.add("@|bold %s|@   %s   primary %s   epoch %s   permit %s"
@@ -64,7 +64,7 @@ final class StatusText {
                         permit(sight, now)));
         sight.outdated(now).map(Words::bad).ifPresent(lines::add);
         if (Boolean.TRUE.equals(policy.getSpec().paused())) {
-            lines.add(Words.warning("paused: nothing moves, whatever happens"));
+            lines.add(Words.warning("paused: no failover or switchover happens"));
         }
         Optional.ofNullable(status.levelReasons()).stream()
                 .flatMap(List::stream)
@@ -112,7 +112,7 @@ final class StatusText {
                 status.map(StatusText::services).orElse(Words.NOTHING),
                 status.map(city -> seen(city, now)).orElse(Words.NOTHING),
                 status.map(StatusText::trouble)
-                        .orElse(Words.bad(cluster.isPresent() ? "no operator has looked" : "no CityCluster"))));
+                        .orElse(Words.bad(cluster.isPresent() ? "no operator has reported" : "no CityCluster"))));
         if (wide) {
             cells.add(Words.or(status.map(CityClusterStatus::maker).orElse(null)));
             cells.add(Words.or(status.map(CityClusterStatus::timeline).orElse(null)));

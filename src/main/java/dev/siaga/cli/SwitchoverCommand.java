@@ -9,7 +9,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The request is written where the primary is: only its operator hands primacy over. Exit code 1 when the primary is elsewhere or stays where it is. */
-@Command(name = "switchover", description = "Move the primary to another city, cleanly: no acknowledged write is lost.")
+@Command(
+        name = "switchover",
+        description = "Move the primary role to another city. A switchover loses no acknowledged write.")
 final class SwitchoverCommand extends EstateCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

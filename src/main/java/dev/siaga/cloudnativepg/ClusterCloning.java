@@ -97,7 +97,7 @@ public class ClusterCloning {
         delete(claims, pods);
         return claims.isEmpty() && pods.isEmpty()
                 ? Optional.empty()
-                : Optional.of("waiting for the instances and their claims to go");
+                : Optional.of("waiting for the instances and their PVCs to be deleted");
     }
 
     /** Lets a Cluster without claims clone its source. The spec comes first: with the old one, a new status could run initdb. */
@@ -108,7 +108,7 @@ public class ClusterCloning {
             return Optional.of("the Cluster has no source to clone yet");
         }
         if (!claims(city).isEmpty()) {
-            return Optional.of("waiting for the old claims to go").filter(_ -> deleting(document));
+            return Optional.of("waiting for the old PVCs to be deleted").filter(_ -> deleting(document));
         }
         clusters.patch(city, baseBackup(document.get(), cluster.get().source().get()));
         clusters.patchStatus(city, neverInitialized(document.get()));

@@ -93,7 +93,7 @@ public final class VolumeCopies {
         if (snapshot.isMarkedForDeletion()
                 || !claimName.equals(snapshot.get("spec", "source", "persistentVolumeClaimName"))) {
             return impossible(
-                    claimName, "the VolumeSnapshot %s is being deleted, or is of another claim".formatted(name));
+                    claimName, "the VolumeSnapshot %s is being deleted, or is of another PVC".formatted(name));
         }
         if (Boolean.TRUE.equals(snapshot.get("status", "readyToUse"))) {
             return Copy.ASSURED;

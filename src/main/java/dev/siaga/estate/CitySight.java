@@ -24,7 +24,7 @@ public final class CitySight {
     static final Duration UNASKED = Duration.ofSeconds(4);
 
     private final OperatorClock clock;
-    private volatile Observation evidence = new Observation.Missing("not looked yet");
+    private volatile Observation evidence = new Observation.Missing("not polled yet");
     private volatile long lookedAt;
     private volatile long begunAt;
     private final Absence ofPrimary;
@@ -81,7 +81,7 @@ public final class CitySight {
     Observation within(Duration time) {
         return evidence instanceof Observation.Observed && !lookedWithin(time)
                 ? new Observation.Missing(
-                        "the last look is %d s old".formatted(since(lookedAt).toSeconds()))
+                        "the last poll is %d s old".formatted(since(lookedAt).toSeconds()))
                 : evidence();
     }
 

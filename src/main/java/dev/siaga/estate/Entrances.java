@@ -33,13 +33,14 @@ public final class Entrances {
     /** Why clients of this Service don't go where Siaga leads them, and after a colon the remedy. */
     public static Optional<String> hindrance(Service found) {
         if ("ExternalName".equals(found.getSpec().getType())) {
-            return Optional.of("it is of the type ExternalName, so clients go to that name and not where Siaga leads: "
-                    + "make it a ClusterIP, or give yours another name");
+            return Optional.of(
+                    "it is of the type ExternalName, so clients go to that name and not where Siaga routes them: "
+                            + "make it a ClusterIP, or give yours another name");
         }
         Map<String, String> selector = found.getSpec().getSelector();
         return selector == null || selector.isEmpty()
                 ? Optional.empty()
-                : Optional.of("it has a selector, so clients go to those Pods wherever Siaga leads: "
+                : Optional.of("it has a selector, so clients go to those Pods and not where Siaga routes them: "
                         + "remove spec.selector and the Endpoints of this name, or give yours another name");
     }
 }

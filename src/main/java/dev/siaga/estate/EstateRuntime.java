@@ -236,7 +236,7 @@ public final class EstateRuntime {
     /** Why this city can't be relied on, its fence or its promotion, with the remedy. */
     public Optional<String> unsound() {
         if (permit() instanceof Permit.Recloning) {
-            return Optional.of("its data is made anew: wait until it streams");
+            return Optional.of("it is being cloned again: wait until it streams");
         }
         return local().bar(self)
                 .or(() -> local().cloudNativePg()

@@ -49,7 +49,7 @@ public final class GuardSight {
     Optional<String> refusedScope(EstateKey key, City self, LocalCity manifest) {
         return scope.filter(fixed -> !fixed.equals(manifest.members()))
                 .map(fixed ->
-                        "CityCluster %s: %s fixed while the estate is guarded, at %s: set them back. If %s has really changed, an administrator of the cluster runs: kubectl annotate validatingadmissionpolicybinding %s siaga.dev/scope=%s --overwrite"
+                        "CityCluster %s: %s fixed while Siaga manages the estate, at %s: set them back. If %s has really changed, an administrator of the cluster runs: kubectl annotate validatingadmissionpolicybinding %s siaga.dev/scope=%s --overwrite"
                                 .formatted(
                                         self,
                                         manifest.cloudNativePg()

@@ -28,7 +28,7 @@ public record ReplicationView(Finding finding, Optional<Duration> lag, int strea
         Duration resolution = timing.resolution();
         Optional<Lag> lag = estate.sight().arrivals().lag(city.position());
         Finding finding = holder.isEmpty()
-                ? Finding.notMeasured("no city holds primacy")
+                ? Finding.notMeasured("no city has the primary role")
                 : Lag.judge(lag, streaming, timing.recoveryPoint(), resolution);
         return new ReplicationView(
                 finding, lag.flatMap(l -> l.shown(timing.recoveryPoint().plus(resolution))), 1);

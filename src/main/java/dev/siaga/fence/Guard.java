@@ -126,7 +126,7 @@ public class Guard {
     }
 
     private void repaired(EstateRuntime estate, String what) {
-        estate.guard().seen(Optional.of(what + " a moment ago: looking again"));
+        estate.guard().seen(Optional.of(what + " a moment ago: checking again"));
         tell(estate, Reason.GUARD_REPAIRED, what);
     }
 

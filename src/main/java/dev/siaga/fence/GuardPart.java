@@ -59,11 +59,10 @@ record GuardPart<T extends HasMetadata>(
         } catch (KubernetesClientException e) {
             return switch (e.getCode()) {
                 case HttpURLConnection.HTTP_CONFLICT ->
-                    new Finding.Broken(fault + ": another replica of the operator is putting it right");
+                    new Finding.Broken(fault + ": another replica of the operator is repairing it");
                 case HttpURLConnection.HTTP_FORBIDDEN ->
-                    new Finding.Broken(fault + ", and the operator may not put it right: apply Siaga's config/ again");
-                default ->
-                    new Finding.Broken(fault + ", and the API server did not let it be put right: HTTP " + e.getCode());
+                    new Finding.Broken(fault + ", and the operator may not repair it: apply Siaga's config/ again");
+                default -> new Finding.Broken(fault + ", and the API server refused its repair: HTTP " + e.getCode());
             };
         }
     }
@@ -122,7 +121,7 @@ record GuardPart<T extends HasMetadata>(
                         .getResourceVersion()
                         .equals(present.getMetadata().getResourceVersion())
                 ? new Finding.Stands()
-                : new Finding.PutRight(name() + " was edited or of an earlier version and has been put right");
+                : new Finding.PutRight(name() + " was edited or of an earlier version and has been repaired");
     }
 
     private String name() {

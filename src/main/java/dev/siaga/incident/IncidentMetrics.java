@@ -65,7 +65,7 @@ class IncidentMetrics {
         if (!change.responsible() && gauged.remove(change.namespace())) {
             counted.removeIf(once -> once.startsWith(change.namespace() + "/"));
             Search.in(registry)
-                    .name(name -> name.startsWith("siaga.incident"))
+                    .name(name -> name.equals("siaga.incidents.open") || name.startsWith("siaga.incident.time.to."))
                     .tag("namespace", change.namespace())
                     .meters()
                     .forEach(registry::remove);

@@ -164,7 +164,7 @@ public final class IncidentStatusFactory {
                         "Notified",
                         false,
                         "NoNotifications",
-                        "nobody is told: this namespace has no ConfigMap %s; config/samples/incident.yaml has one"
+                        "nobody is notified: this namespace has no ConfigMap %s; config/samples/incident.yaml has one"
                                 .formatted(Notifications.CONFIG_MAP));
             case Notifications.Usable usable ->
                 usable.mistake()
@@ -175,14 +175,14 @@ public final class IncidentStatusFactory {
 
     private static Condition notified(Conditions conditions, Outbox outbox) {
         if (outbox.deliveries().isEmpty()) {
-            return conditions.of("Notified", false, "NoRoute", "no route fits this incident: nobody is told");
+            return conditions.of("Notified", false, "NoRoute", "no route fits this incident: nobody is notified");
         }
         String trouble = outbox.deliveries().stream()
                 .flatMap(IncidentStatusFactory::troubles)
                 .distinct()
                 .collect(Collectors.joining("; "));
         return trouble.isEmpty()
-                ? conditions.of("Notified", true, "Delivered", "everybody who must hear of it has heard")
+                ? conditions.of("Notified", true, "Delivered", "all notifications were delivered")
                 : conditions.of("Notified", false, "Undelivered", trouble);
     }
 

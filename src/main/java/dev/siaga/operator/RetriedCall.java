@@ -84,7 +84,7 @@ public final class RetriedCall<S> {
             LOG.infof("%s waits: %s", about, e.getMessage());
             return false;
         } catch (RuntimeException e) {
-            LOG.warnf("%s state=%s not told yet: %s", about, news.state(), e);
+            LOG.warnf("%s state=%s not reported yet: %s", about, news.state(), e);
             return false;
         }
     }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 public abstract class SteadyReconciler<S, R extends CustomResource<?, S>> implements Reconciler<R> {
     private static final String ITS_STATUS = "its status";
-    private static final String ITS_TURN = "the last look at it";
+    private static final String ITS_TURN = "its last reconciliation";
     /** A status that is refused is sent again no more often, while the work goes on. */
     private static final Duration STATUS_AGAIN = Duration.ofSeconds(5);
 

@@ -65,6 +65,8 @@ interface Words {
 
     String level(int level);
 
+    String inNamespace(String namespace);
+
     String normal();
 
     String primary();

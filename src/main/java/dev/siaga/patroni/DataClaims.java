@@ -44,7 +44,7 @@ final class DataClaims {
             String name = pod.getMetadata().getName();
             if (!Membership.noted(pod) && createdBefore(pod, olderThan)) {
                 return refused(
-                        "%s carries the label %s, and Patroni has noted nothing on it: take the label off if it is no member, else delete it and its claims"
+                        "%s carries the label %s, and Patroni has noted nothing on it: take the label off if it is no member, else delete it and its PVCs"
                                 .formatted(name, city.members()));
             }
             List<Volume> volumes = pod.getSpec().getVolumes().stream()
@@ -56,7 +56,7 @@ final class DataClaims {
                     .toList();
             if (data.isEmpty() && !volumes.isEmpty()) {
                 return refused(
-                        "%s has none of the claims that the CityCluster's spec.patroni.dataClaims names, %s: name the volume claim templates that hold the database"
+                        "%s has none of the PVCs that the CityCluster's spec.patroni.dataClaims names, %s: name the volume claim templates that hold the database"
                                 .formatted(name, city.dataClaims()));
             }
             List<PersistentVolumeClaim> claims = data.stream()
@@ -78,7 +78,7 @@ final class DataClaims {
         return members.maker(city)
                 .filter(maker -> maker.moves() != Maker.Moves.BY_PATRONI)
                 .map(maker ->
-                        "the operator of %s doesn't clone a city whose claims are deleted: make this city's resource again, as a standby"
+                        "the operator of %s doesn't clone a city whose PVCs are deleted: make this city's resource again, as a standby"
                                 .formatted(maker.word()));
     }
 

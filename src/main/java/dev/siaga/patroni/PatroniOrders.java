@@ -55,7 +55,7 @@ public class PatroniOrders {
                 members.expel(estate.local(), names, before)
                         ? Optional.empty()
                         : Optional.of(
-                                "not every Pod is on its way out yet: their Nodes may be gone, or they carry the scope's label and not Patroni's annotation 'status': then take that label off what is no member");
+                                "not every Pod is terminating yet: their Nodes may be gone, or they carry the scope's label and not Patroni's annotation 'status': then take that label off what is no member");
             case Order.ChooseStandbyLeader(String member) -> single.lead(estate, member);
             case Order.RestartReplica(String member) -> single.restart(estate, member);
             case Order.CloneReplica(String member, boolean newVolume) ->

@@ -26,7 +26,7 @@ record ReloadBarrier(ConfigWriter changes, PatroniAnnotations notes) {
         Optional<String> leader =
                 estate.evidence().running(Member.Role.STANDBY_LEADER).map(Member.Running::name);
         if (leader.isEmpty()) {
-            return Optional.of("no member leads this city: nobody can say what it has");
+            return Optional.of("this city has no standby leader, so its WAL position is unknown");
         }
         Optional<String> refusal = estate.streams().silent(estate.evidence()) ? Optional.empty() : silence(estate);
         return refusal.or(() ->

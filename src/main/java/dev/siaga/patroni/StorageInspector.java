@@ -76,12 +76,12 @@ public class StorageInspector {
                 .toList();
         if (!configured) {
             return new Copy.Impossible(
-                    "postgresql.bin_name.pg_rewind in Patroni's dynamic configuration isn't guard-rewind.sh. kubectl siaga doctor says how to install the guards");
+                    "postgresql.bin_name.pg_rewind in Patroni's dynamic configuration isn't guard-rewind.sh. kubectl siaga doctor says how to install the guard scripts");
         }
         return unguarded.isEmpty()
                 ? Copy.ASSURED
                 : new Copy.Impossible(
-                        "no guards that keep WAL have run in %s. kubectl siaga doctor says how to install them"
+                        "no guard scripts that keep WAL have run in %s. kubectl siaga doctor says how to install them"
                                 .formatted(String.join(", ", unguarded)));
     }
 

@@ -131,7 +131,7 @@ public class WriteAccessCheck {
     }
 
     private void putRight(EstateRuntime estate, PatroniMember member, Upkeep patch) {
-        LOG.infof("estate=%s putting Patroni's configuration right: %s", estate.key(), patch.document());
+        LOG.infof("estate=%s repairing Patroni's configuration: %s", estate.key(), patch.document());
         if (!(change.apply(member, patch) instanceof Answered<?>)) {
             LOG.warnf("estate=%s Patroni did not take it; the next trial does it again", estate.key());
         }

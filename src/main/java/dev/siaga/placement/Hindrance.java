@@ -24,7 +24,7 @@ final class Hindrance {
             return Optional.of("this is a dry run");
         }
         if (seen.handedOver()) {
-            return Optional.of("the primary is on the move");
+            return Optional.of("a failover or switchover is in progress");
         }
         if (!(seen.observation() instanceof Observation.Observed looked)
                 || looked.at().isBefore(now.minus(FRESH))) {

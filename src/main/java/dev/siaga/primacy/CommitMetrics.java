@@ -31,11 +31,11 @@ final class CommitMetrics {
                 registry,
                 "siaga.commits.safe",
                 "1 while no failover loses an acknowledged write, 0 while the policy asks for that in vain");
-        cities = new Gauges(registry, "siaga.commits.cities", "Other cities that receive the primary's log");
+        cities = new Gauges(registry, "siaga.commits.cities", "Other cities that receive the primary's WAL");
         wait = new Gauges(
                 registry,
                 "siaga.commits.wait.seconds",
-                "The way that each commit waits for: to the last city that it needs, and back");
+                "The round-trip time that each commit waits for: to the farthest city that it needs");
         stalled = new Gauges(
                 registry, "siaga.commits.stalled", "1 while commits wait because too few other cities receive them");
     }

@@ -107,10 +107,10 @@ class DecisionExecutor {
             case FailoverDecision.StopReceiving r when r.reason() == Reason.FENCING -> restartInRecovery(estate);
             case FailoverDecision.StopReceiving r
             when r.reason() == Reason.REJOINING && followsSinceLastPoll(estate) ->
-                Optional.of("this city has been told to follow since the last poll");
+                Optional.of("this city has been configured to follow since the last poll");
             case FailoverDecision.StopReceiving _ ->
                 engine.execute(estate, new Order.StopWalReceiver())
-                        .or(() -> unless(shown(estate), "no look has shown yet that it receives nothing"));
+                        .or(() -> unless(shown(estate), "no poll has shown yet that it receives nothing"));
             case FailoverDecision.ReportFinalLsn _ ->
                 unless(primacy.tell(estate), "the quorum did not take what this city says");
             case FailoverDecision.ChooseStandbyLeader n ->
@@ -221,7 +221,7 @@ class DecisionExecutor {
             return engine.execute(estate, new Order.Checkpoint())
                     .or(() -> unless(
                             primacy.hand(estate, d.epoch(), Optional.of(move)),
-                            "the quorum did not take the planned move"));
+                            "the quorum did not record the switchover"));
         }
         // An admission policy that this operator may not put right doesn't know of that: the permit ends first, then.
         boolean stays = standingBy.willStay(estate, d.epoch(), known.get().at());
@@ -236,7 +236,7 @@ class DecisionExecutor {
 
     private Optional<String> callOff(EstateRuntime estate, long epoch) {
         if (!primacy.hand(estate, epoch, Optional.empty())) {
-            return Optional.of("the quorum did not take the end of the planned move");
+            return Optional.of("the quorum did not record the end of the switchover");
         }
         standingBy.mayLeave(estate, epoch);
         estate.looks().primaryMissing(true); // a database that took long to stop has its time to start again
@@ -283,7 +283,7 @@ class DecisionExecutor {
         estate.streams().listens(); // first, so that no beacon answers a suspicion that comes later
         return suspicion(estate.reading())
                 .filter(now -> !suspicion(basis).equals(Optional.of(now)))
-                .map(_ -> "the holder has been suspected meanwhile");
+                .map(_ -> "the primary city has been suspected meanwhile");
     }
 
     private record Suspicion(long epoch, int number) {}

@@ -196,7 +196,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         taken.forEach(step -> refusals()
                 .guard(
                         Whose.of(policy),
-                        "telling of a decision",
+                        "reporting a decision",
                         () -> reports.report(policy, estate, step.seen(), step.result(), step.obstacle())));
         return writeStatus(policy, context, now -> status(now, estate, last), last.again());
     }

@@ -30,7 +30,7 @@ final class LossMetrics {
         bytes = new Gauges(
                 registry,
                 "siaga.failover.lost.bytes",
-                "Bytes of log that were lost with the old primary in the last failover; absent while nobody knows");
+                "Bytes of WAL that were lost with the old primary in the last failover; absent while nobody knows");
     }
 
     /** A quorum that says nothing takes nothing back. */

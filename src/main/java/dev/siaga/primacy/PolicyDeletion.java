@@ -83,7 +83,7 @@ class PolicyDeletion {
             };
         } catch (KubernetesClientException e) {
             if (forbidden(e)) {
-                String remedy = "%s. If rights are missing, run: %s. If the namespace is being deleted, %s"
+                String remedy = "%s. If permissions are missing, run: %s. If the namespace is being deleted, %s"
                         .formatted(Refusal.words(e), rights.grant(key.namespace()), BY_HAND);
                 refusals.refused(key.whose(), new Refusal(WHAT, remedy, true));
             } else {

@@ -170,7 +170,9 @@ final class PolicyStatusFactory {
                         "Ready",
                         ready,
                         ready ? "OnePrimary" : "NotReady",
-                        ready ? "one city writes and the others stand by" : String.join("; ", readiness.reasons())),
+                        ready
+                                ? "one city is primary and the others are standbys"
+                                : String.join("; ", readiness.reasons())),
                 conditions.of("Valid", true, "Valid", "the policy and its CityClusters can be worked with"),
                 quorumReachable(conditions, s.quorum()),
                 members.told(conditions),
@@ -183,8 +185,8 @@ final class PolicyStatusFactory {
                         s.ineligibleReason()
                                 .orElse(
                                         guarded(s)
-                                                ? "the primary of this city is held to the permit"
-                                                : "this city has no permit yet: it is guarded once the estate is adopted")),
+                                                ? "fencing works: a primary in this city stops when its permit expires"
+                                                : "this city has no permit yet: it gets one when Siaga adopts the estate")),
                 freezeCovered(conditions, cover, s.estate().engine()),
                 PromotionCondition.of(
                         conditions,

@@ -72,7 +72,7 @@ public class PrimacyLoops {
         this.engine = engine;
         this.checks = Stream.concat(
                         engine.checks().stream(),
-                        Stream.of(new Engine.Check("looking at the fence", guard::dueWithAll, guard::check)))
+                        Stream.of(new Engine.Check("checking the fence", guard::dueWithAll, guard::check)))
                 .toList();
         this.ways = ways;
 
@@ -99,7 +99,7 @@ public class PrimacyLoops {
                 new Loop("keeper", TURN, () -> rounds.turn(estates.all())).start(),
                 new Loop("news", NEWS_EVERY, news::look).start(),
                 new Loop("ways", TURN, () -> estates.all().forEach(ways::look)).start());
-        LOG.infof("city=%s keeping primacy", estates.self());
+        LOG.infof("city=%s renewing permits", estates.self());
     }
 
     void stop(@Observes ShutdownEvent stopping) {
@@ -146,8 +146,8 @@ public class PrimacyLoops {
 
     private void poll(EstateRuntime estate) {
         guarded(estate, "reading the permit", keeper::learn);
-        guarded(estate, "looking at " + estate.estate().engine().name(), engine::poll);
-        guarded(estate, "judging what was seen", news::looked);
+        guarded(estate, "polling " + estate.estate().engine().name(), engine::poll);
+        guarded(estate, "evaluating the poll", news::looked);
     }
 
     private void guarded(EstateRuntime estate, String what, Consumer<EstateRuntime> work) {

@@ -54,18 +54,20 @@ class PrimacyMetrics {
 
     PrimacyMetrics(MeterRegistry registry) {
         this.registry = registry;
-        holder = gauge("siaga.primacy.holder", "1 for the city that holds primacy, 0 for the others");
+        holder = gauge("siaga.primacy.holder", "1 for the city that has the primary role, 0 for the others");
         epoch = gauge("siaga.epoch", "The highest epoch this city has seen");
         permit = gauge(
-                "siaga.permit.remaining.seconds", "Until this city's permit to accept writes ends; 0 when it has none");
+                "siaga.permit.remaining.seconds",
+                "Until this city's permit to accept writes expires; 0 when it has none");
         quorum = gauge("siaga.quorum.reachable", "1 while a majority of the quorum answers and takes writes");
         refusing = gauge("siaga.quorum.refusing", "1 while the quorum answers and doesn't take what this city writes");
         level = gauge("siaga.level", "Readiness: 0 Normal, 3 Siaga 3, 2 Siaga 2, 1 Siaga 1");
-        lag = gauge("siaga.replication.lag.bytes", "Bytes a city is behind the last known position of the primary");
+        lag = gauge(
+                "siaga.replication.lag.bytes",
+                "Replication lag of a city in bytes, from the last known position of the primary");
         evidence = gauge("siaga.evidence.age.seconds", "How long ago this city's own Patroni cluster was last seen");
         fence = gauge("siaga.fence.sound", "1 while this city's fence can be relied on");
-        candidates = gauge(
-                "siaga.candidates", "Cities that could take over now without losing more than the recovery point");
+        candidates = gauge("siaga.candidates", "Cities that could take over now without losing more than the RPO");
         witness = gauge("siaga.witness.reachable", "1 while the witness answers this city; absent without a witness");
         losses = new LossMetrics(registry);
         commits = new CommitMetrics(registry);

@@ -24,7 +24,7 @@ final class PromotionCondition {
                         TYPE,
                         true,
                         "Guarded",
-                        "the fencing agent ends a promotion when the permit ends, before another city may be promoted");
+                        "the fencing agent ends a promotion when the permit expires, before another city may be promoted");
             case PromotionProtection.Hook(Duration after) ->
                 conditions.of(
                         TYPE,
@@ -38,7 +38,7 @@ final class PromotionCondition {
                         false,
                         "NoHook",
                         "Patroni doesn't stop a promotion that is under way when its lock is lost, and a long read"
-                                + " query can delay its end: without a living operator this city could accept writes after"
+                                + " query can delay its end: without a running operator this city could accept writes after"
                                 + " another was promoted; "
                                 + remedy(most));
             case PromotionProtection.TooSlow(Duration after, Duration most) ->

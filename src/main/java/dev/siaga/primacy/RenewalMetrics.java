@@ -13,7 +13,7 @@ class RenewalMetrics {
 
     RenewalMetrics(MeterRegistry registry) {
         delay = Timer.builder("siaga.permit.renewal.delay")
-                .description("From sending the keep-alive to the permit that it prolonged, of all estates")
+                .description("From sending the keep-alive to the renewed permit, of all estates")
                 .serviceLevelObjectives(
                         Duration.ofMillis(100),
                         Duration.ofMillis(250),

@@ -133,7 +133,8 @@ final class RenewalRounds {
         if (underWay.add(estate.key())) {
             (estate.reading().heldBy(estate.self()).isPresent() ? ofPrimaries : ofStandbys).execute(() -> {
                 try {
-                    refusals.guard(estate.key().whose(), "the renewal of primacy", () -> keeper.renew(estate, session));
+                    refusals.guard(
+                            estate.key().whose(), "the renewal of the permit", () -> keeper.renew(estate, session));
                 } finally {
                     underWay.remove(estate.key());
                 }

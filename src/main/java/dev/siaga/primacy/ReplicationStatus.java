@@ -168,7 +168,7 @@ record ReplicationStatus(
                                 : conditions.unknown(
                                         TYPE,
                                         "NotGuarded",
-                                        "commits wait for other cities once the estate is adopted"));
+                                        "replication becomes synchronous when Siaga adopts the estate"));
     }
 
     private Optional<Condition> condition(Conditions conditions, EngineTraits engine) {
@@ -207,7 +207,7 @@ record ReplicationStatus(
                         TYPE,
                         false,
                         "Degraded",
-                        "%s: commits wait for nobody until enough do, and a failover may lose the last writes"
+                        "%s: replication is asynchronous until enough do, and a failover may lose the last writes"
                                 .formatted(receive()));
             case SyncReplicationStatus.DuplicateNames(String member) ->
                 conditions.of(
@@ -221,14 +221,14 @@ record ReplicationStatus(
                         TYPE,
                         false,
                         "MembersAlike",
-                        "two standbys have streamed under the name %s, and PostgreSQL takes the receipts of either: give them other names, and bring back each city that is away"
+                        "two standbys have streamed under the name %s, and PostgreSQL accepts the confirmations of either: give them other names, and bring back each city that is away"
                                 .formatted(member));
             case SyncReplicationStatus.Undone(City city, String maker) ->
                 conditions.of(
                         TYPE,
                         false,
                         "MakerUndoes",
-                        "the operator of %s in %s writes Patroni's configuration anew and takes out whom commits wait for: replication stays asynchronous"
+                        "the operator of %s in %s overwrites Patroni's configuration, and removes synchronous_standby_names: replication stays asynchronous"
                                 .formatted(maker, city));
             case SyncReplicationStatus.EngineManaged _ ->
                 conditions.of(TYPE, false, "PatronisMode", engine.ownSyncReplication());
@@ -241,8 +241,8 @@ record ReplicationStatus(
 
     private String receive() {
         return receiving.isEmpty()
-                ? "no other city receives the primary's log"
-                : "only %s receives the primary's log"
+                ? "no other city receives the primary's WAL"
+                : "only %s receives the primary's WAL"
                         .formatted(receiving.stream().map(City::name).collect(Collectors.joining(" and ")));
     }
 }

@@ -89,7 +89,7 @@ public class CityCountsWriter {
             case QuorumAnswer.Answered<TxnResult> _ -> heard = true;
             case QuorumAnswer.Unavailable<TxnResult>(String reason, var _) -> {
                 if (heard) {
-                    LOG.warnf("the other cities don't hear what this one counts: %s", reason);
+                    LOG.warnf("this city's counts don't reach the other cities: %s", reason);
                 }
                 heard = false;
                 // Nobody tells this again.

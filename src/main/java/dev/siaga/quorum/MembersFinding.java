@@ -93,7 +93,7 @@ public record MembersFinding(Verdict verdict, String reason, String message) {
                                 .filter(QuorumAnswer.Unavailable.class::isInstance)
                                 .map(answer -> ((QuorumAnswer.Unavailable<MemberStatus>) answer).reason())
                                 .distinct()
-                                .collect(Collectors.joining("; ", "no member tells its version and space: ", ""))))
+                                .collect(Collectors.joining("; ", "no member reports its version and space: ", ""))))
                 : Optional.empty();
     }
 

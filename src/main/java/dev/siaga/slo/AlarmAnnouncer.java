@@ -53,7 +53,7 @@ class AlarmAnnouncer implements BurnAlarm {
                 "%s of %s: tier %s fires at a %s; see status.burn and status.evidence"
                         .formatted(firing.severity(), slo.getSpec().service(), firing.tier(), firing.threshold());
             case Alarm.Quiet _ ->
-                "%s is calm again: no tier fires any more"
+                "%s has recovered: no tier fires any more"
                         .formatted(slo.getSpec().service());
         };
     }

@@ -76,7 +76,7 @@ final class BlindCauses {
         return new Cause(
                 key(eye),
                 "Prometheus in %s doesn't say how services fare".formatted(city),
-                "%s: %s. Since %s %d of the %d ServiceSLOs that ask it can't be judged: %s. Until it answers no burning budget opens an incident and none is seen to recover. See that it runs, that this city's operator reaches it, and the Secrets that the ServiceSLOs name"
+                "%s: %s. Since %s %d of the %d ServiceSLOs that ask it can't be evaluated: %s. Until it answers no burning budget opens an incident and none is seen to recover. See that it runs, that this city's operator reaches it, and the Secrets that the ServiceSLOs name"
                         .formatted(
                                 shortened(eye.urls(), LONGEST_ADDRESS),
                                 shortened(spell.why(), LONGEST_ERROR),
@@ -114,7 +114,7 @@ final class BlindCauses {
                                 + "Does the service exist, and is it scraped? Its ServiceSLO is %s: delete it when the service is gone"
                                         .formatted(name)
                         : what
-                                + "Put spec.indicator of the ServiceSLO %s right; its status.evidence shows what was asked"
+                                + "Correct spec.indicator of the ServiceSLO %s; its status.evidence shows what was asked"
                                         .formatted(name),
                 Severity.SEV4,
                 Optional.empty(),

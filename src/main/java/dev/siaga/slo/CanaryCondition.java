@@ -28,7 +28,8 @@ final class CanaryCondition {
     static Condition of(Conditions conditions, CanarySight sight) {
         return switch (sight) {
             case CanarySight.None _ -> conditions.unknown(TYPE, "NoCanary", "no request went to a canary");
-            case CanarySight.Frozen _ -> conditions.unknown(TYPE, "Maintenance", "nothing is judged in a maintenance");
+            case CanarySight.Frozen _ ->
+                conditions.unknown(TYPE, "Maintenance", "nothing is evaluated during a maintenance");
             case CanarySight.Blind(Optional<CanarySight.Seen> before, String why) ->
                 before.filter(CanarySight::worse)
                         .map(seen -> judged(conditions, seen))
@@ -51,7 +52,7 @@ final class CanaryCondition {
                 conditions.unknown(
                         TYPE,
                         "NotProven",
-                        "%s: too little to judge by yet; %d requests of each are needed at least"
+                        "%s: too few requests so far; %d requests of each are needed at least"
                                 .formatted(figures, seen.fewest()));
         };
     }

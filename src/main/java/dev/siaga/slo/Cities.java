@@ -20,7 +20,7 @@ final class Cities {
                         .map(since ->
                                 "%s is silent since %s: what it counted last leaves each window as it gets older than that"
                                         .formatted(s.city(), AlarmStatus.seconds(since)))
-                        .orElseGet(() -> s.city() + " has told nothing yet"));
+                        .orElseGet(() -> s.city() + " has reported nothing yet"));
         Stream<String> without = pool.without().stream().map(city -> city + " has no such events");
         return Stream.concat(Stream.of("summed over " + speaking), Stream.concat(silences, without))
                 .collect(Collectors.joining("; "));

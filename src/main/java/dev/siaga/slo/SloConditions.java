@@ -62,7 +62,7 @@ final class SloConditions {
     }
 
     private static String measured(Sight sight) {
-        return "everything that the tiers look at could be measured"
+        return "every window of the tiers could be measured"
                 + sight.pool().map(pool -> ", " + Cities.told(pool)).orElse("")
                 + (neverBad(sight) ? NEVER_BAD : "");
     }
@@ -82,7 +82,7 @@ final class SloConditions {
             case Evaluation.Unknown(Evaluation.Cause cause, String why) ->
                 Optional.of(new Doubt(word(cause), SloStatusFactory.bounded(why)));
             case Evaluation.Frozen(Instant until) ->
-                Optional.of(new Doubt("Maintenance", "nothing is judged until " + AlarmStatus.seconds(until)));
+                Optional.of(new Doubt("Maintenance", "nothing is evaluated until " + AlarmStatus.seconds(until)));
             case Evaluation.Healthy _, Evaluation.Burning _ -> Optional.empty();
         };
     }

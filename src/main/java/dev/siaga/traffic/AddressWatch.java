@@ -79,7 +79,7 @@ public class AddressWatch {
         }
         told.put(city.getMetadata().getUid(), trouble);
         if (trouble.isEmpty()) {
-            announcer.normal(city, "AddressKnown", "every address of the city leads somewhere again");
+            announcer.normal(city, "AddressKnown", "every address of the city resolves again");
         } else {
             announcer.warning(city, "AddressUnknown", trouble);
         }

@@ -87,7 +87,7 @@ final class HostName {
     private Known failed(String why) {
         String last = known.addresses().isEmpty()
                 ? ""
-                : "; until then what it last led to counts: " + String.join(", ", known.addresses());
+                : "; until then its last known addresses are used: " + String.join(", ", known.addresses());
         return new Known(known.addresses(), Optional.of(host + ": " + why + last));
     }
 
@@ -101,7 +101,7 @@ final class HostName {
                 usable.get(false).isEmpty()
                         ? Optional.empty()
                         : Optional.of(
-                                "%s: no Service may lead to a loopback, link-local or multicast address, such as %s"
+                                "%s: no Service may route to a loopback, link-local or multicast address, such as %s"
                                         .formatted(host, usable.get(false).getFirst())));
     }
 

@@ -36,7 +36,7 @@ public record NamesStanding(boolean published, String reason, String message, Li
                 : new NamesStanding(
                         false,
                         "Withdrawn",
-                        "the policy can't be worked with, so this city doesn't keep primacy: it publishes no name of the estate",
+                        "the policy can't be worked with, so this city can't stay primary: it publishes no name of the estate",
                         left);
     }
 
@@ -74,10 +74,13 @@ public record NamesStanding(boolean published, String reason, String message, Li
                 ? new NamesStanding(
                         true,
                         "PublishedElsewhere",
-                        "nothing is this city's to publish: the city that holds primacy publishes the estate's names",
+                        "this city has nothing to publish: the primary city publishes the estate's names",
                         List.of())
                 : new NamesStanding(
-                        false, NOT_KNOWN, "where the names lead isn't known yet, so none is published", List.of());
+                        false,
+                        NOT_KNOWN,
+                        "the addresses of the names aren't known yet, so none is published",
+                        List.of());
     }
 
     /** What lasts for a moment at most is no news. */

@@ -44,7 +44,7 @@ public class RoomKeeper {
     private static final Duration LIMITS_FOR = Duration.ofSeconds(15);
 
     private static final Duration AGAIN = Duration.ofSeconds(5);
-    private static final String MAKING_ROOM = "making room for users";
+    private static final String MAKING_ROOM = "scaling services for users";
 
     private record Limit(Seen seen, Instant at) {}
 

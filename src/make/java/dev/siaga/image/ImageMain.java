@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class ImageMain {
     private static final Path APPLICATION = Path.of("target/quarkus-app");
-    private static final String HOME = "https://github.com/siaga-dev/siaga";
+    private static final String HOME = "https://placeholder.example.org/siaga";
 
     private ImageMain() {}
 

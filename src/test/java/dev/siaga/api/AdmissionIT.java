@@ -208,7 +208,7 @@ class AdmissionIT {
     void explainKnowsTheShortNames() {
         // The API server publishes a new kind's description a moment after the kind itself.
         await().atMost(SOON).untilAsserted(() -> {
-            assertTrue(explain("fop.spec.lease.margin").contains("the permit inside the city ends"));
+            assertTrue(explain("fop.spec.lease.margin").contains("the permit inside the city expires"));
             assertTrue(explain("city.spec.nearest").contains("nearest first"));
             assertTrue(explain("inc.spec.postmortem.rootCause").contains("no longer a symptom"));
             assertTrue(explain("slo.spec.tiers.burnRate").contains("faster than allowed"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Objects that were written by an earlier release are still taken, field for field (docs/operations.md). */
+/** Objects that were written by an earlier release are still taken, field for field (docs/upgrade.md). */
 class SchemaCompatibilityTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final Path KEPT = Path.of("src/test/resources/compat");

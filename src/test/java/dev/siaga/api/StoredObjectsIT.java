@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Objects that were stored before today's definitions were installed. The API server stores what {@code compat/stored} holds just as it stands there, with no default filled
- * in, because no schema is known yet; then the definitions are upgraded, as {@code docs/operations.md} says.
+ * in, because no schema is known yet; then the definitions are upgraded, as {@code docs/upgrade.md} says.
  */
 class StoredObjectsIT {
     private static final Path STORED = Path.of("src/test/resources/compat/stored");

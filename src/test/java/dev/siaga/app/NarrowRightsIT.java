@@ -129,7 +129,7 @@ class NarrowRightsIT {
         other.policy("orders").delete();
 
         String grant = EstateRights.grant(other.namespace(), OPERATORS);
-        other.awaitRefused("If rights are missing, run: " + grant);
+        other.awaitRefused("If permissions are missing, run: " + grant);
         OperatorCity.running().run(grant);
         fence.awaitLetGo();
     }

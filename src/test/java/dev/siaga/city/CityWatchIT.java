@@ -112,7 +112,7 @@ class CityWatchIT {
         PAGE.set("requests", 4600);
         awaitCondition("CapacityHeadroom", "False AboveLine");
         soon().until(() -> beacon().contains("\"requestsPerSecond\":4600.0") && beacon().contains("\"spare\":0.0"));
-        assertTrue(beacon().contains("its requests are above its line"), beacon());
+        assertTrue(beacon().contains("its requests exceed its capacity"), beacon());
 
         PAGE.set("requests", Double.NaN);
         awaitCondition("CapacityHeadroom", "Unknown NotMeasured");

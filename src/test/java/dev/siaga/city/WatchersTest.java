@@ -75,7 +75,7 @@ class WatchersTest {
     void beforeTheFirstLookNothingIsKnown() {
         assertEquals(
                 Reason.NOT_MEASURED,
-                ReportingWatcher.judge(Set.of("db-1"), new Observation.Missing("not looked yet"))
+                ReportingWatcher.judge(Set.of("db-1"), new Observation.Missing("not polled yet"))
                         .reason());
     }
 

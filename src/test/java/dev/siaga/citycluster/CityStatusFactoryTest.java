@@ -158,7 +158,7 @@ class CityStatusFactoryTest {
     void whatAnotherCityFoundIsShownAsItToldIt() {
         CityClusterStatus status = watched(bandungWith("""
                 "traffic":{"services":{},"requestsPerSecond":4000.0,"spare":500.0},
-                "watch":{"load":{"reason":"BelowLine","message":"4000 requests/s are below the line of 4500"},
+                "watch":{"load":{"reason":"BelowLine","message":"4000 requests/s are within the capacity of 4500"},
                 "latency":{"reason":"SlowFromSpike","message":"p95 is 500 ms"},
                 "backup":{"reason":"Stale","message":"the last full backup is old"},
                 "reporting":{"reason":"Available","message":"db-2 answers"},

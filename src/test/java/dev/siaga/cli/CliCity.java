@@ -143,7 +143,7 @@ final class CliCity implements AutoCloseable {
         FailoverPolicy policy = policy(namespace);
         policy.setStatus(Serialization.unmarshal(
                 """
-                {"holder": "%s", "epoch": 3, "phase": "%s", "level": "%s", "levelReasons": ["surabaya is not heard of"],
+                {"holder": "%s", "epoch": 3, "phase": "%s", "level": "%s", "levelReasons": ["surabaya sends no heartbeat"],
                  "lastDecision": {"action": "Serve", "reason": "Serving", "message": "primary under epoch 3",
                                   "since": "2026-11-20T12:00:00Z"},
                  "history": [{"epoch": 3, "from": "bandung", "to": "jakarta", "reason": "HolderLost", "rtoSeconds": 17.5, "lostBytes": 2048,

@@ -27,7 +27,7 @@ class CliIT extends TwoCities {
         city.status("jakarta", "jakarta", "Primary", "Siaga 2");
         Ran worse = city.run("status", "orders");
         assertEquals(1, worse.code());
-        assertTrue(worse.out().contains("surabaya is not heard of"), worse.out());
+        assertTrue(worse.out().contains("surabaya sends no heartbeat"), worse.out());
         assertTrue(city.run("status", "-o", "wide").out().contains("TIMELINE"));
         assertEquals(
                 "List",
@@ -110,7 +110,7 @@ class CliIT extends TwoCities {
     void a_pause_holds_in_every_context_that_is_named() {
         assertEquals(0, city.run("pause", "--context", "jakarta,bandung").code());
         assertEquals(Boolean.TRUE, city.policy("bandung").getSpec().paused());
-        assertRefused("paused, so nothing moves", "switchover", "--to", "bandung");
+        assertRefused("paused, so no switchover can start", "switchover", "--to", "bandung");
         assertEquals(0, city.run("resume", "--context", "jakarta,bandung").code());
         assertEquals(Boolean.FALSE, city.policy("jakarta").getSpec().paused());
     }
@@ -129,7 +129,7 @@ class CliIT extends TwoCities {
         Ran ran = city.run("fence", "bandung", "--lift");
 
         assertEquals(0, ran.code(), ran.err());
-        assertTrue(ran.out().startsWith("bandung isn't barred in the context jakarta"), ran.out());
+        assertTrue(ran.out().startsWith("bandung isn't fenced by hand in the context jakarta"), ran.out());
     }
 
     @Test

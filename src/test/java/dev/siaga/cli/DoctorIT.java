@@ -81,7 +81,7 @@ class DoctorIT extends SpoiledCity {
         return Stream.of(
                         new Mistake("operator", c -> c.operator(0), c -> c.operator(2)),
                         new Mistake(
-                                "operator's rights",
+                                "operator's permissions",
                                 c -> c.client()
                                         .rbac()
                                         .clusterRoleBindings()

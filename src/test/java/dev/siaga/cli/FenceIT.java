@@ -67,7 +67,7 @@ class FenceIT {
         await().atMost(SOON).until(FenceIT::mayRenew);
 
         assertRefused("not confirmed, so nothing was done", "jakarta", "--confirm", "bandung");
-        assertRefused("leads to the cluster of jakarta", "bandung", "--confirm", "bandung");
+        assertRefused("is the cluster of jakarta", "bandung", "--confirm", "bandung");
         assertTrue(mayRenew());
         assertRefused(
                 "can't be seen from here", "jakarta", "--confirm", "jakarta", "--reason", "smoke", "--by", "Dewi");

@@ -236,7 +236,7 @@ class PatroniSearchTest {
 
         var refused = assertThrows(Problem.class, () -> PatroniSearch.in(cluster, Optional.empty()));
 
-        assertTrue(refused.getMessage().contains("undoes each move"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("undoes each failover"), refused.getMessage());
     }
 
     private static Map<String, String> with(Map<String, String> labels, String name, String value) {

@@ -39,7 +39,7 @@ class SwitchoverCommandIT extends TwoCities {
 
         Ran done = asked.join();
         assertEquals(1, done.code());
-        assertTrue(done.err().contains("the move to bandung was given up, and jakarta is primary"), done.err());
+        assertTrue(done.err().contains("the switchover to bandung was cancelled, and jakarta is primary"), done.err());
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.List;
  */
 record AuthorityChange(Reader reader, String database, String member) {
     private static final List<Block> STEPS =
-            Page.read(Path.of("docs/quorum.md")).section("Change the authority");
+            Page.read(Path.of("docs/quorum.md")).section("Change the CA");
 
     void play() throws Exception {
         reader.follow(STEPS.subList(0, 1));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("lab")
 class NewUserIT {
-    private static final Page README = Page.read(Path.of("README.md"));
+
     private static final Page INSTALL = Page.read(Path.of("docs/install.md"));
 
     private static final Pattern PUSHED = Pattern.compile("skopeo copy oci-archive:(\\S+) docker://(\\S+)");
@@ -86,28 +86,19 @@ class NewUserIT {
         reader.follow(INSTALL.section("1. Make the image"));
         putInNames(INSTALL.section("2. Put in your names"));
         reader.follow(INSTALL.section("3. Install the quorum and the operators"));
-        String seen = reader.follow(INSTALL.section("4. Guard the estate"));
+        String seen = reader.follow(INSTALL.section("4. Adopt the database"));
         assertTrue(seen.contains("permit for") && seen.contains("all 3 that answered agree"), seen);
-        reader.follow(README.section("The first estate").stream()
-                .flatMap(block -> only(block, "kubectl siaga explain"))
-                .toList());
+        assertTrue(reader.typed("cat orders.yaml").contains("of the quorum's round trips take at most"));
     }
 
     private void uninstall() throws Exception {
-        reader.follow(INSTALL.section("Uninstall"));
+        reader.follow(Page.read(Path.of("docs/upgrade.md")).section("Remove"));
         assertEquals("", left(), "what is left of Siaga");
         assertEquals(
                 0,
                 reader.told("psql '%s' -c 'CREATE TABLE afterwards ()'\n".formatted(DATABASE))
                         .code(),
                 "the database goes on");
-    }
-
-    private static Stream<Block> only(Block block, String command) {
-        return block.text()
-                .lines()
-                .filter(line -> line.startsWith(command))
-                .map(line -> new Block(block.line(), block.language(), line + "\n"));
     }
 
     private void putInNames(List<Block> added) throws IOException {

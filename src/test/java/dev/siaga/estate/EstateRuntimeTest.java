@@ -267,7 +267,7 @@ class EstateRuntimeTest {
 
         seconds += 600;
         assertEquals(
-                new Observation.Missing("the last look is 600 s old"),
+                new Observation.Missing("the last poll is 600 s old"),
                 jakarta.snapshot(clock.now()).observation());
 
         jakarta.observed(seen);

@@ -33,7 +33,7 @@ class LateStandbysTest {
 
     private static final Judged IN_STEP = new Judged(List.of(), true, Optional.of(BANDUNG));
     private static final Judged LATE =
-            new Judged(List.of("no standby city is within the recovery point"), false, Optional.empty());
+            new Judged(List.of("the replication lag of every standby city exceeds the RPO"), false, Optional.empty());
 
     private final TurnedClock clock = new TurnedClock(Instant.parse("2026-11-20T12:00:00Z"));
     private final EstateRuntime estate = GivenEstate.at(clock);

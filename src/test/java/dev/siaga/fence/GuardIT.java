@@ -252,7 +252,7 @@ class GuardIT {
         city.guard().check(city.estate());
         assertEquals(Optional.empty(), city.estate().unsound());
         var edited =
-                "the ValidatingAdmissionPolicy siaga-primacy was edited or of an earlier version and has been put right";
+                "the ValidatingAdmissionPolicy siaga-primacy was edited or of an earlier version and has been repaired";
         var deleted =
                 "the ValidatingAdmissionPolicyBinding siaga-primacy.orders.orders was missing and has been put back";
 
@@ -415,10 +415,10 @@ class GuardIT {
         try {
             editPolicy(policy -> policy.getSpec().setFailurePolicy("Ignore"));
             awaitFault("the ValidatingAdmissionPolicy siaga-primacy was edited or is of an earlier version,"
-                    + " and the operator may not put it right: apply Siaga's config/ again");
+                    + " and the operator may not repair it: apply Siaga's config/ again");
             Force.delete(policies().withName(Guard.POLICY));
             awaitFault("the ValidatingAdmissionPolicy siaga-primacy is missing,"
-                    + " and the operator may not put it right: apply Siaga's config/ again");
+                    + " and the operator may not repair it: apply Siaga's config/ again");
         } finally {
             setRights(before);
         }

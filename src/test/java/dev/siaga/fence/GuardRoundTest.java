@@ -74,7 +74,7 @@ class GuardRoundTest {
 
         estates.stream().filter(guard::dueWithAll).forEach(guard::check);
 
-        assertTrue(estates.getLast().guard().fault().orElseThrow().contains("has been put right"));
+        assertTrue(estates.getLast().guard().fault().orElseThrow().contains("has been repaired"));
     }
 
     @Test
@@ -85,6 +85,6 @@ class GuardRoundTest {
 
         guard.check(estates.getLast());
 
-        assertTrue(estates.getLast().guard().fault().orElseThrow().contains("has been put right"));
+        assertTrue(estates.getLast().guard().fault().orElseThrow().contains("has been repaired"));
     }
 }

@@ -206,7 +206,7 @@ class FailoverIncidentIT {
                 .atMost(SOON)
                 .untilAsserted(() -> assertEquals(
                         List.of(
-                                "bandung came back with 4096 bytes of log that it alone had; they were given up: what it committed after 2026-11-20T12:00:00Z until 2026-11-20T12:00:01Z, by its own clock"),
+                                "bandung came back with 4096 bytes of WAL that only it had; they are lost: what it committed after 2026-11-20T12:00:00Z until 2026-11-20T12:00:01Z, by its own clock"),
                         observed()));
         Patience.throughout(
                 Duration.ofSeconds(3),

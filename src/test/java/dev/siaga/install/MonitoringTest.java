@@ -46,6 +46,25 @@ class MonitoringTest {
     }
 
     @Test
+    void the_reference_has_every_metric_and_no_other() {
+        Set<String> meters = meters();
+        List<String> listed = all(ASKED, text(Path.of("docs/metrics.md")))
+                .map(MatchResult::group)
+                .toList();
+
+        assertEquals(
+                List.of(),
+                listed.stream()
+                        .filter(name -> meters.stream().noneMatch(meter -> made(meter, name)))
+                        .toList());
+        assertEquals(
+                List.of(),
+                meters.stream()
+                        .filter(meter -> listed.stream().noneMatch(name -> made(meter, name)))
+                        .toList());
+    }
+
+    @Test
     void a_name_that_nobody_makes_is_noticed() {
         assertFalse(made("siaga.epoch", "siaga_epochs"));
         assertTrue(made("siaga.failover.duration", "siaga_failover_duration_seconds_sum"));

@@ -38,7 +38,7 @@ class AnnouncerTest {
         server.expect().post().withPath(EVENTS).andReturn(409, "").always();
         FailoverPolicy policy = policy("orders");
 
-        announcer().warning(policy, "Fencing", "the permit has ended");
+        announcer().warning(policy, "Fencing", "the permit has expired");
 
         String name = nameSent();
         assertNotNull(name);
@@ -73,8 +73,8 @@ class AnnouncerTest {
         FailoverPolicy policy = policy("orders");
         Announcer announcer = announcer();
 
-        announcer.warning(policy, "Fencing", "the permit has ended");
-        announcer.warning(policy, "Fencing", "the permit has ended");
+        announcer.warning(policy, "Fencing", "the permit has expired");
+        announcer.warning(policy, "Fencing", "the permit has expired");
 
         assertNotEquals(nameSent(), nameSent());
         assertNull(server.takeRequest(1, SECONDS));
@@ -97,7 +97,7 @@ class AnnouncerTest {
         server.expect().post().withPath(EVENTS).andReturn(404, "").always();
         FailoverPolicy policy = policy("orders");
 
-        announcer().warning(policy, "Fencing", "the permit has ended");
+        announcer().warning(policy, "Fencing", "the permit has expired");
 
         await().untilAsserted(() -> assertEquals(
                 List.of(new Refusal(Announcer.ITS_EVENTS, "events is forbidden: exceeded quota", true)),

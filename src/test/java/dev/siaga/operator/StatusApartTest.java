@@ -129,7 +129,7 @@ class StatusApartTest {
         });
         await().until(() -> desk.stored.getStatus() != null);
         assertEquals(
-                "the last look at it: no evictions here",
+                "its last reconciliation: no evictions here",
                 desk.stored.getStatus().conditions().getFirst().getMessage());
 
         var well = status("Primary", new FailoverPolicy());

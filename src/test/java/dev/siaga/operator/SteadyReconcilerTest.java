@@ -131,7 +131,7 @@ class SteadyReconcilerTest {
         assertTrue(told.isNoRetry(), "the framework counts no tries, and so never gives up");
         assertEquals(Optional.empty(), told.getResource(), "the framework would write by name alone");
         assertEquals("Primary", policy.getStatus().phase(), "what was known stays");
-        assertEquals(Optional.of("False Refused the last look at it: Lease orders-primacy is invalid"), applied());
+        assertEquals(Optional.of("False Refused its last reconciliation: Lease orders-primacy is invalid"), applied());
         fail();
         assertEquals(2, desk.asked, "the same isn't written twice");
 

@@ -101,7 +101,7 @@ class PictureIT {
 
         assertEquals("as of 12:00:00 UTC", browser.attribute("#seen time", "title"));
         browser.await(SOON, "#move-orders-orders-5", "2026-11-20 18:50 GMT+7");
-        browser.await(SOON, ".until", "holds primacy until 19:00:09 GMT+7 unless renewed");
+        browser.await(SOON, ".until", "is primary until 19:00:09 GMT+7 unless renewed");
 
         board = GivenBoard.of(List.of("surabaya", "jakarta"));
         browser.await(SOON, "svg.picture", "no stream");

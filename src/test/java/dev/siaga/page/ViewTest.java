@@ -44,7 +44,7 @@ class ViewTest {
 
         assertTrue(html.contains(">17.2 s<") && html.contains(">4.0 KiB<"), html);
         assertTrue(html.contains("jakarta → bandung"), html);
-        assertTrue(html.contains("8.0 s: the old city still held primacy"), html);
+        assertTrue(html.contains("8.0 s: the old city still had the primary role"), html);
         assertTrue(html.contains("1.0 s: the new primary started"), html);
     }
 
@@ -112,9 +112,9 @@ class ViewTest {
         String html = rendered(GivenBoard.of(List.of("jakarta", "surabaya")));
         String told = html.substring(html.indexOf("<desc"), html.indexOf("</desc>"));
 
-        assertTrue(told.contains("bandung: Primary, fence sound. "), told);
-        assertTrue(told.contains("jakarta: Standby, fence sound, streams from bandung. "), told);
-        assertTrue(told.contains("surabaya: Standby, fence not sound, no stream. "), told);
+        assertTrue(told.contains("bandung: Primary, fencing works. "), told);
+        assertTrue(told.contains("jakarta: Standby, fencing works, streams from bandung. "), told);
+        assertTrue(told.contains("surabaya: Standby, fencing broken, no stream. "), told);
         assertEquals(1, html.split("class=\"streams\"", -1).length - 1, html);
         assertEquals(1, html.split("class=\"broken\"", -1).length - 1, html);
         assertTrue(html.contains(">4.0 KiB</text>") && html.contains(">1.0 s</text>"), html);

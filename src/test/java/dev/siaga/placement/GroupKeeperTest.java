@@ -72,8 +72,8 @@ class GroupKeeperTest {
         Placed promoted = new Placed("db-1", Optional.of("a"), Placed.Standing.LEADER);
         Placed demoted = new Placed("db-0", Optional.of("a"), Placed.Standing.STANDBY);
 
-        for (Look now :
-                List.of(look(demoted, promoted), CROWDED.hinderedBy(Optional.of("the primary is on the move")))) {
+        for (Look now : List.of(
+                look(demoted, promoted), CROWDED.hinderedBy(Optional.of("a failover or switchover is in progress")))) {
             assertEquals("Waiting", follow(CROWDED, now).reason());
         }
         assertEquals(0, evictions());

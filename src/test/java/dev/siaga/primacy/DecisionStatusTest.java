@@ -20,7 +20,7 @@ class DecisionStatusTest {
 
     @Test
     void whatASwitchoverWaitsForIsToldAnewWhenItChanges() {
-        var before = after(Optional.empty(), "bandung is not a living standby", Optional.empty());
+        var before = after(Optional.empty(), "bandung is not a running standby", Optional.empty());
 
         var now = after(Optional.of(before), "bandung may not be promoted: it is barred by hand", Optional.empty());
 

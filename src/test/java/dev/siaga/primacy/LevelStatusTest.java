@@ -24,7 +24,7 @@ class LevelStatusTest {
     void statusHasTheLevelThatIsToldAndNotEveryOneThatIsSeen() {
         EstateRuntime estate = GivenEstate.heard(Map.of());
         GivenEstate.silent(estate, "connection refused");
-        var told = new AlertLevel(SiagaLevel.SIAGA_2, List.of("jakarta is not heard of"));
+        var told = new AlertLevel(SiagaLevel.SIAGA_2, List.of("jakarta sends no heartbeat"));
         estate.readiness().tell(DebouncedAlertLevel.at(told, NOON));
 
         FailoverPolicyStatus status = status(estate);

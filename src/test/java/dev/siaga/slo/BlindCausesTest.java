@@ -56,7 +56,7 @@ class BlindCausesTest {
         assertTrue(
                 cause.summary()
                         .startsWith(
-                                "http://prometheus:9090: no answer: Connection refused. Since 2026-11-20T10:00:00Z 1000 of the 1001 ServiceSLOs that ask it can't be judged: slo-999, slo-998, slo-997, slo-996, slo-995 and 995 more. "),
+                                "http://prometheus:9090: no answer: Connection refused. Since 2026-11-20T10:00:00Z 1000 of the 1001 ServiceSLOs that ask it can't be evaluated: slo-999, slo-998, slo-997, slo-996, slo-995 and 995 more. "),
                 cause.summary());
     }
 

@@ -68,7 +68,7 @@ class CanaryIT extends MeasuredService {
             assertNotEquals("False", slo.condition("ReleaseAllowed").getStatus());
             return slo.words("CanaryHealthy").equals("CanaryHealthy Unknown NotProven")
                     && slo.words("ReleaseAllowed").equals("ReleaseAllowed True BudgetLeft")
-                    && slo.condition("CanaryHealthy").getMessage().contains("too little to judge by");
+                    && slo.condition("CanaryHealthy").getMessage().contains("too few requests so far");
         });
     }
 

@@ -106,7 +106,8 @@ class GlobalSLOIT {
         slo.awaitConditions("Evaluated True", "BudgetAvailable True", "Burning False", "ReleaseAllowed True");
         AppliedSlo.soon()
                 .untilAsserted(() -> assertTrue(
-                        message().endsWith("summed over jakarta, bandung; surabaya has told nothing yet"), message()));
+                        message().endsWith("summed over jakarta, bandung; surabaya has reported nothing yet"),
+                        message()));
         quorum().put(estate.key().beaconKey("bandung"), estate.beacon("bandung", "PRIMARY"));
         estate.holder(quorum(), 1, "bandung");
 

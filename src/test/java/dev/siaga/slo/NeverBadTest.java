@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NeverBadTest {
-    private static final String MEASURED = "everything that the tiers look at could be measured";
+    private static final String MEASURED = "every window of the tiers could be measured";
 
     @Test
     void bad_events_that_never_matched_anything_are_told() {

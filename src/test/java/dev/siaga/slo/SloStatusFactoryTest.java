@@ -130,9 +130,9 @@ class SloStatusFactoryTest {
                         Optional.of(pool)));
 
         assertEquals(
-                "everything that the tiers look at could be measured, summed over jakarta, medan;"
+                "every window of the tiers could be measured, summed over jakarta, medan;"
                         + " bandung is silent since 2026-11-20T09:59:00Z: what it counted last leaves each window as it gets older than that;"
-                        + " surabaya has told nothing yet; medan has no such events",
+                        + " surabaya has reported nothing yet; medan has no such events",
                 status.conditions().getFirst().getMessage());
     }
 

@@ -68,7 +68,7 @@ class HostNamesTest {
 
         assertEquals(List.of("10.20.0.1"), behind(BANDUNG));
         assertEquals(
-                "db.bandung.example.org: this cluster's resolver finds no address for it; until then what it last led to counts: 10.20.0.1",
+                "db.bandung.example.org: this cluster's resolver finds no address for it; until then its last known addresses are used: 10.20.0.1",
                 names.trouble(BANDUNG).orElseThrow());
         zone.put(BANDUNG, List.of("10.20.0.1"));
         later(5);
@@ -144,7 +144,7 @@ class HostNamesTest {
 
         assertEquals(
                 "spec.streaming.readHost: readers.bandung.example.org: this cluster's resolver finds no address for it; "
-                        + "spec.gateway.address: 169.254.1.1: no Service may lead to a loopback, link-local or multicast address, such as 169.254.1.1",
+                        + "spec.gateway.address: 169.254.1.1: no Service may route to a loopback, link-local or multicast address, such as 169.254.1.1",
                 AddressWatch.trouble(city, names));
     }
 

@@ -31,7 +31,7 @@ public final class ClusterRequirements {
                                 .filter(entry -> !entry.archive())
                                 .isEmpty(),
                         name
-                                + " has no external cluster that leads nowhere: add one with host 127.0.0.1, port 1 and no archive to spec.externalClusters"));
+                                + " has no external cluster with an unreachable address: add one with host 127.0.0.1, port 1 and no archive to spec.externalClusters"));
         Stream<Optional<String>> others = estate.others(self).stream().map(city -> entryOf(city, cluster, estate));
         return Stream.concat(own, others).flatMap(Optional::stream).toList();
     }

@@ -18,7 +18,7 @@ public enum Refusal {
     DENIED(
             "permission denied",
             "the role of this city lacks a key: name the estate and run the job of the roles again (docs/quorum.md, \"Users and roles\")"),
-    BUSY("too many requests", "its members fall behind with what they are told: look at their disks and processors"),
+    BUSY("too many requests", "its members apply writes too slowly: check their disks and CPU"),
     TOO_LARGE("request is too large", "raise --max-request-bytes of its members");
 
     private final String words;

@@ -133,7 +133,7 @@ public enum Maker {
     public Optional<String> refusal() {
         return moves == Moves.UNDONE
                 ? Optional.of(
-                        "%s writes Patroni's configuration from its own resource every minute, and so undoes each move: keep this estate out of Siaga, or run its databases by another operator (docs/adopt.md)"
+                        "%s writes Patroni's configuration from its own resource every minute, and so undoes each failover: don't manage this estate with Siaga, or run its databases by another operator (docs/adopt.md)"
                                 .formatted(word))
                 : Optional.empty();
     }
@@ -153,11 +153,11 @@ public enum Maker {
     public String renames() {
         return switch (this) {
             case ZALANDO ->
-                "clone a city that stands by again, from a postgresql of another name, which is then the scope in its CityCluster";
+                "clone a standby city again, from a postgresql of another name, which is then the scope in its CityCluster";
             case PERCONA, CRUNCHY ->
-                "in a city that stands by, add an entry of another name to the resource's spec.instances, and remove the old one once the new members stream";
+                "in a standby city, add an entry of another name to the resource's spec.instances, and remove the old one once the new members stream";
             case NONE, STACKGRES ->
-                "in a city that stands by, run the StatefulSet under another name as well, and delete the old one once the new members stream";
+                "in a standby city, run the StatefulSet under another name as well, and delete the old one once the new members stream";
         };
     }
 

@@ -62,7 +62,7 @@ final class PeersByName extends X509ExtendedTrustManager {
                     .map(manager -> new PeersByName(manager, names, shown))
                     .orElseThrow();
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalArgumentException("the authority's certificate can't be read: " + e.getMessage(), e);
+            throw new IllegalArgumentException("the CA certificate can't be read: " + e.getMessage(), e);
         }
     }
 

@@ -30,7 +30,7 @@ public record CityBackups(
                 "Name of the CronJob in the same namespace that makes the backup: its status.lastSuccessfulTime counts.")
         String cronJob,
 
-        @JsonPropertyDescription("The archive of the write-ahead log. Left out: only full backups are watched.")
+        @JsonPropertyDescription("The WAL archive. Left out: only full backups are watched.")
         Wal wal) {
 
     /** A measured time. */

@@ -13,7 +13,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 @ValidationRule(
         value = "!has(self.usualQuery) || has(self.p95Query)",
         message =
-                "capacity.usualQuery is set without p95Query: it only tells why a city is slow; set p95Query, or remove it")
+                "capacity.usualQuery is set without p95Query: it only explains why a city is slow; set p95Query, or remove it")
 @ValidationRule(
         value = "!has(self.latencyBound) || duration(self.latencyBound) > duration('0s')",
         message = "capacity.latencyBound must be more than zero: 300ms is usual")
@@ -28,7 +28,7 @@ public record CityCapacity(
         @Min(0)
         @Max(500)
         @JsonPropertyDescription(
-                "By how many percent more than the peak the city can take. Peak and headroom together are the line that measured requests stay below: 3000 and 50 make 4500.")
+                "By how many percent more than the peak the city can take. Peak and headroom together are the city's capacity: 3000 and 50 make 4500.")
         Integer headroomPercent,
 
         @Required

@@ -20,7 +20,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @SchemaCustomizer(value = Explained.class, input = """
                 One city of an estate. Its name is the city's name. The same manifest is applied in every city; only the status differs.
                 Where the city's Patroni cluster is, and where other cities stream from.
-                What is known of the city: observed in the city itself, read from its beacon elsewhere.
+                What is known of the city: observed in the city itself, read from its heartbeat elsewhere.
                 """)
 @AdditionalPrinterColumn(name = "Role", jsonPath = ".status.role")
 @AdditionalPrinterColumn(name = "Members", jsonPath = ".status.members")

@@ -47,7 +47,7 @@ public record CityClusterSpec(
 
         @Size(min = 1, max = 8)
         @JsonPropertyDescription(
-                "The services of the city, each with a main and perhaps a backup. Siaga keeps a Service <policy>-<name> for each that leads to whichever serves. Name the same ones in every city.")
+                "The services of the city, each with a main and perhaps a backup. Siaga keeps a Service <policy>-<name> for each that routes to the instances that work. Name the same ones in every city.")
         List<CityService> services,
 
         @JsonPropertyDescription("Where the other cities send their users when their own services are down.")
@@ -65,7 +65,7 @@ public record CityClusterSpec(
         CityReporting reporting,
 
         @JsonPropertyDescription(
-                "Where the public names of the FailoverPolicy lead when they lead here, if that differs from what the other cities use.")
+                "This city's addresses for the public names of the FailoverPolicy, if they differ from those that the other cities use.")
         CityPublicAddresses publicAddresses,
 
         @JsonPropertyDescription("How it is known what the city costs. Left out: nobody reckons it.")
@@ -91,7 +91,7 @@ public record CityClusterSpec(
             @Size(min = 1, max = 50)
             @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$")
             @JsonPropertyDescription(
-                    "Name of the Cluster in the same namespace. Synchronous replication needs another name in each city. Fixed while the estate is guarded.")
+                    "Name of the Cluster in the same namespace. Synchronous replication needs another name in each city. It can't be changed while Siaga manages the estate.")
             String cluster) {}
 
     /** How Siaga finds and talks to the Patroni members of the city. */
@@ -103,13 +103,13 @@ public record CityClusterSpec(
             @Size(min = 1, max = 63)
             @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
             @JsonPropertyDescription(
-                    "Patroni's scope: the name of the cluster, the same in every city. Fixed while the estate is guarded.")
+                    "Patroni's scope: the name of the cluster, the same in every city. It can't be changed while Siaga manages the estate.")
             String scope,
 
             @Default("cluster-name")
             @Size(min = 1, max = 63)
             @JsonPropertyDescription(
-                    "The label that Patroni puts on its Pods and on its lock and configuration objects, with the scope as value (Patroni's kubernetes.scope_label). Fixed while the estate is guarded.")
+                    "The label that Patroni puts on its Pods and on its lock and configuration objects, with the scope as value (Patroni's kubernetes.scope_label). It can't be changed while Siaga manages the estate.")
             String scopeLabel,
 
             @Default("8008")
@@ -141,7 +141,7 @@ public record CityClusterSpec(
             @Default("[\"data\", \"pgdata\"]")
             @Size(min = 1, max = 8)
             @JsonPropertyDescription(
-                    "The volumeClaimTemplates of the members' StatefulSet that hold the database. Their claims are deleted when this city's data has forked from the new primary's in a way that can't be rewound, or needs WAL that the primary has removed, so that it is cloned anew; no other claim is ever touched.")
+                    "The volumeClaimTemplates of the members' StatefulSet that hold the database. Siaga deletes their PVCs to clone the city again, if its WAL has diverged and can't be rewound, or if it needs WAL that the primary has removed. It never deletes another PVC.")
             List<@Size(min = 1, max = 63) @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$") String> dataClaims,
 
             @Pattern("^(None|Zalando|Percona|Crunchy|StackGres)$")
@@ -163,7 +163,7 @@ public record CityClusterSpec(
             @Size(min = 1, max = 253)
             @Pattern("^[A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?$")
             @JsonPropertyDescription(
-                    "Host name or IP address that leads to the primary of this city's Patroni cluster from every other city. Of a name Siaga follows the addresses.")
+                    "Host name or IP address at which every other city reaches this city's primary. Siaga resolves a name again regularly.")
             String host,
 
             @Default("5432") @Min(1) @Max(65535) @JsonPropertyDescription("Port of PostgreSQL at that address.")
@@ -171,18 +171,18 @@ public record CityClusterSpec(
 
             @Size(min = 2, max = 253)
             @JsonPropertyDescription(
-                    "Host name or IP address that leads to the city's readable members from every other city, at the same port. Readers of a city whose own members lag or are gone are sent there before they are sent to the primary. Left out: nobody reads here from elsewhere.")
+                    "Host name or IP address at which every other city reaches this city's readable members, at the same port. Readers of a city whose own members lag or are gone are sent there before they are sent to the primary. Left out: nobody reads here from elsewhere.")
             String readHost,
 
             @Size(min = 1, max = 63)
             @Pattern("^[a-z0-9_]+$")
             @JsonPropertyDescription(
-                    "The permanent physical replication slot that each other city's Patroni keeps for this city while it is primary, so that no log is removed before this city has it. Siaga declares it there.")
+                    "The permanent physical replication slot that each other city's Patroni keeps for this city while it is primary, so that no WAL is removed before this city has it. Siaga declares it there.")
             String slot,
 
             @Min(1)
             @Max(1000000)
             @JsonPropertyDescription(
-                    "How many megabits per second of write-ahead log the city's line to the other cities may carry each way. As a standby the city takes the log once, as primary it sends it to each of the others. Left out: nobody watches.")
+                    "How many megabits per second of WAL the city's network link may carry in each direction. A standby city receives the WAL once, and the primary city sends it to each of the others. Left out: the link isn't checked.")
             Integer linkMegabitsPerSecond) {}
 }

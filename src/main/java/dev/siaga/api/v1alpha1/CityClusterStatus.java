@@ -7,7 +7,7 @@ import java.util.List;
 
 /** What is known of a city: observed in the city itself, read from its beacon elsewhere. Rebuilt from nothing after a restore. */
 public record CityClusterStatus(
-        @JsonPropertyDescription("The generation of the spec this status speaks of.")
+        @JsonPropertyDescription("The generation of the spec that this status describes.")
         Long observedGeneration,
 
         @JsonPropertyDescription("Primary, Standby, ReadOnly (no leader, not standby) or Unknown.")
@@ -26,7 +26,7 @@ public record CityClusterStatus(
                 "Position in the write-ahead log as PostgreSQL prints it: written on a primary, received elsewhere.")
         String position,
 
-        @JsonPropertyDescription("Bytes this city's position is behind the primary city's last known position.")
+        @JsonPropertyDescription("Replication lag in bytes, from the primary city's last known position.")
         Long lagBytes,
 
         @JsonPropertyDescription(
@@ -36,11 +36,11 @@ public record CityClusterStatus(
         @JsonPropertyDescription("PostgreSQL's system identifier: equal in all cities of an estate.")
         String systemIdentifier,
 
-        @JsonPropertyDescription("Until when this city holds primacy (RFC 3339), if it does.")
+        @JsonPropertyDescription("Until when this city has the primary role (RFC 3339), if it does.")
         String permitUntil,
 
         @JsonPropertyDescription(
-                "When this city was last observed or heard of (RFC 3339). Updated at most every half minute while nothing changes.")
+                "When this city was last polled, or sent a heartbeat (RFC 3339). Updated at most every half minute while nothing changes.")
         String lastSeen,
 
         @JsonPropertyDescription("What was done about members that share a place; absent while none do.")
@@ -53,12 +53,12 @@ public record CityClusterStatus(
         List<Service> services,
 
         @JsonPropertyDescription(
-                "How long the ways from this city to the others take, as it measured them while PostgreSQL answered at their streaming addresses. With synchronous replication a commit waits for the nearest.")
+                "The round-trip times from this city to the others, measured while PostgreSQL answered at their streaming addresses. With synchronous replication a commit waits for the nearest.")
         @Size(max = 7)
         List<Way> ways,
 
         @JsonPropertyDescription(
-                "Reachable: the city is observed or its beacon is live. Fenceable: its fence is sound, so that it may hold primacy. Placed: no two members of its Patroni cluster share a place. ServicesAvailable: the users of every service are served, here or elsewhere; of another city: its own instances serve. Replicating: its data is within the recovery point. With spec.capacity CapacityHeadroom: its requests are below its line, and the other cities could take them; Responsive: its p95 is within its bound. With spec.streaming.linkMegabitsPerSecond LinkHeadroom: the log fits into its line. With spec.backups BackupFresh. With spec.reporting ReportingAvailable. With spec.costs CostsKnown. Unknown is what couldn't be measured. Told of the own city only: ServicesPlaced: the main and the backup instances of each service are on as many Nodes as there are for them. Budgeted: which PodDisruptionBudgets keep enough of them at work. ServicesScaled, where a service has scale: there are as many replicas as the users who come need.")
+                "Reachable: the city is polled or sends heartbeats. Fenceable: fencing works there, so it may become primary. Placed: no two members of its Patroni cluster share a place. ServicesAvailable: the users of every service are served, here or elsewhere; of another city: its own instances serve. Replicating: its replication lag is within the RPO. With spec.capacity CapacityHeadroom: its requests are within its capacity, and the other cities could take them; Responsive: its p95 is within its bound. With spec.streaming.linkMegabitsPerSecond LinkHeadroom: the WAL fits through its network link. With spec.backups BackupFresh. With spec.reporting ReportingAvailable. With spec.costs CostsKnown. Unknown is what couldn't be measured. Reported only for the operator's own city: ServicesPlaced: the main and the backup instances of each service are on as many Nodes as there are for them. Budgeted: which PodDisruptionBudgets keep enough of them at work. ServicesScaled, where a service has scale: there are as many replicas as the users who come need.")
         List<Condition> conditions,
 
         @JsonPropertyDescription("What a day of the city costs as it runs now; absent while nobody knows.")
@@ -79,7 +79,7 @@ public record CityClusterStatus(
             List<ServiceCost> services,
 
             @JsonPropertyDescription(
-                    "What being primary adds, or would add: the log that is sent to the other cities. A move of the primary changes the costs by the difference of two cities.")
+                    "What being primary adds, or would add: the WAL that is sent to the other cities. A switchover changes the costs by the difference of two cities.")
             Double leading) {}
 
     /** One service's costs. */
@@ -94,7 +94,7 @@ public record CityClusterStatus(
             @JsonPropertyDescription("The other city.") String city,
 
             @JsonPropertyDescription(
-                    "The way there and back, such as 12ms; absent until PostgreSQL has answered, which it does where the primary is.")
+                    "The round-trip time, such as 12ms; absent until PostgreSQL has answered, which it does where the primary is.")
             String roundTrip) {}
 
     /** What was done about Pods that share a place. */
@@ -127,7 +127,7 @@ public record CityClusterStatus(
             String serving,
 
             @JsonPropertyDescription(
-                    "Main, Backup, Nowhere, or the city whose gateway they go to: where this city's users are sent. Told of the own city only.")
+                    "Main, Backup, Nowhere, or the city whose gateway they go to: where this city's users are sent. Reported only for the operator's own city.")
             String route,
 
             @JsonPropertyDescription("Since when they are sent there (RFC 3339).")

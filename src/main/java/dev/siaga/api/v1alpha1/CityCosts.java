@@ -22,7 +22,7 @@ import java.util.List;
         message = "costs.exchange is to the same currency: remove it, or name the one that all cities are added up in")
 @ValidationRule(
         value = "!has(self.perGigabyteOut) || self.perGigabyteOut >= 0.0",
-        message = "costs.perGigabyteOut must not be negative: 0 if the line costs nothing by volume")
+        message = "costs.perGigabyteOut must not be negative: 0 if the network link costs nothing by volume")
 public record CityCosts(
         @Required
         @Size(min = 3, max = 3)
@@ -37,7 +37,7 @@ public record CityCosts(
         List<NodePrice> nodes,
 
         @JsonPropertyDescription(
-                "What a gigabyte costs that leaves the city for another one. Left out: what OpenCost says, else nobody knows what a move of the primary changes.")
+                "What a gigabyte costs that leaves the city for another one. Left out: what OpenCost says, or else the cost of a switchover is unknown.")
         Double perGigabyteOut,
 
         @JsonPropertyDescription(

@@ -22,15 +22,15 @@ import java.util.List;
 public record CityPublicAddresses(
         @Size(min = 1, max = 8)
         @JsonPropertyDescription(
-                "What leads to the city's primary database. Left out: streaming.host, if that is an IP address or a full host name.")
+                "The address of the city's primary database. Left out: streaming.host, if that is an IP address or a full host name.")
         List<@Size(min = 2, max = 253) @Pattern(CityPublicAddresses.ADDRESS) String> primary,
 
         @Size(min = 1, max = 8)
-        @JsonPropertyDescription("What leads to the city's readable members. Left out: streaming.readHost.")
+        @JsonPropertyDescription("The address of the city's readable members. Left out: streaming.readHost.")
         List<@Size(min = 2, max = 253) @Pattern(CityPublicAddresses.ADDRESS) String> readers,
 
         @Size(min = 1, max = 8)
-        @JsonPropertyDescription("What leads to the city's services. Left out: gateway.address.")
+        @JsonPropertyDescription("The address of the city's services. Left out: gateway.address.")
         List<@Size(min = 2, max = 253) @Pattern(CityPublicAddresses.ADDRESS) String> gateway) {
 
     /** An IPv4 address as people write it. */

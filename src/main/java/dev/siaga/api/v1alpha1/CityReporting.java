@@ -17,7 +17,7 @@ import java.util.Map;
 public record CityReporting(
         @Size(min = 1, max = 8)
         @JsonPropertyDescription(
-                "Labels by which the reporting members are told from the city's other Patroni members. Tag them nofailover in Patroni. One that answers is enough.")
+                "Labels that distinguish the reporting members from the city's other Patroni members. Tag them nofailover in Patroni. One that answers is enough.")
         Map<String, @Size(max = 63) @Pattern("^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$") String> memberLabels,
 
         @JsonPropertyDescription("A PostgreSQL server outside the Patroni cluster.")

@@ -38,7 +38,7 @@ public record CityService(
         Check check,
 
         @JsonPropertyDescription(
-                "What scales the main instances. Before users of another city come, and before the city's own return, Siaga raises the lowest number of replicas to what they need; after they left it puts back what it found, step by step. Left out: nobody makes room.")
+                "What scales the main instances. Before users of another city come, and before the city's own return, Siaga raises the lowest number of replicas to what they need; after they left it puts back what it found, step by step. Left out: Siaga doesn't scale the service.")
         CityScale scale) {
 
     /** The Pods of one kind of instance. */

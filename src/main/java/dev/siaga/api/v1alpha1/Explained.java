@@ -16,7 +16,7 @@ public final class Explained implements SchemaCustomizer.Customizer {
             "reason", "One word for why, stable enough for scripts.",
             "message", "A sentence for a human: what happened, why, and what comes next.",
             "lastTransitionTime", "Since when the status is what it is (RFC 3339).",
-            "observedGeneration", "The generation of the spec that this condition speaks of.");
+            "observedGeneration", "The generation of the spec that this condition describes.");
 
     @Override
     public JSONSchemaProps apply(JSONSchemaProps kind, String input, KubernetesSerialization serialization) {

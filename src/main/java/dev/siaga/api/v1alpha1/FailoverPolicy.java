@@ -21,9 +21,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ShortNames("fop")
 @Categories("siaga")
 @SchemaCustomizer(value = Explained.class, input = """
-                One estate: which cities it spans, which of them is primary, and when primacy moves. The same manifest is applied in every city.
+                One estate: which cities it spans, which of them is primary, and when it fails over. An estate is one database with its standbys, and a city is one Kubernetes cluster. The same manifest is applied in every city.
                 Who the cities are, how fast a loss must be noticed, and what may be lost. Durations are text such as 8s or 1m30s.
-                What the operator of this city knows of the estate, what it decided last and why, and how earlier moves went.
+                What the operator of this city knows of the estate, what it decided last and why, and how earlier failovers and switchovers went.
                 """)
 @ValidationRule(
         value = "oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]{0,59}$')",

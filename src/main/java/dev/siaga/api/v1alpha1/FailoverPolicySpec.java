@@ -35,7 +35,7 @@ import java.util.List;
 @ValidationRule(
         value = "self.cities.all(c, c in oldSelf.cities) && oldSelf.cities.all(c, c in self.cities)",
         message =
-                "cities of a living estate can't be added or removed, for the cities would not agree on who may be promoted: delete the policy, which leaves the databases at work, and apply it anew; the order may change")
+                "cities of an existing estate can't be added or removed, because the cities would not agree on who may be promoted: delete the policy, which leaves the databases running, and apply it again; the order may change")
 @ValidationRule(
         value = "self.preferredPrimary in self.cities",
         message = "preferredPrimary is not one of cities: name a listed city, or add it to cities")
@@ -50,12 +50,13 @@ import java.util.List;
         message = "rto must be more than zero: no failover takes no time; 3m is usual")
 @ValidationRule(
         value = "duration(self.rpo) > duration('0s')",
-        message = "rpo must be more than zero: replication between cities is asynchronous; 10s is usual")
+        message =
+                "rpo must be more than zero: 10s is usual; to lose no acknowledged write, set replication: Synchronous")
 @ValidationRule(
         value =
                 "has(self.cloudNativePG) || duration(self.lease.duration) >= duration(self.lease.renewEvery) + duration(self.lease.margin) + duration(self.patroni.retryTimeout)",
         message =
-                "lease.duration is shorter than Patroni's timing allows: it must be at least lease.renewEvery + lease.margin + patroni.retryTimeout, so that a stall which Patroni rides out doesn't cost the city its primacy")
+                "lease.duration is shorter than Patroni's timing allows: it must be at least lease.renewEvery + lease.margin + patroni.retryTimeout, so that a pause which Patroni tolerates doesn't cause a failover")
 @ValidationRule(
         value =
                 "!has(self.cloudNativePG) || duration(self.lease.duration) >= duration(self.lease.renewEvery) + duration(self.lease.margin) + duration(self.cloudNativePG.retryTimeout)",
@@ -103,24 +104,24 @@ public record FailoverPolicySpec(
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "Recovery point objective: at most how many seconds of acknowledged writes a failover may lose, counted back from the primary's last renewal. A primary city that is cut off goes on acknowledging what its own clients write until its permit ends, lease.duration - lease.margin at most; that comes on top.")
+                "Recovery point objective: at most how many seconds of acknowledged writes a failover may lose, counted back from the primary's last renewal. In a network partition, the primary city goes on acknowledging its own clients' writes until its permit expires. That adds at most lease.duration - lease.margin.")
         String rpo,
 
         @Min(0)
         @JsonPropertyDescription(
-                "A further bound on the same loss, in bytes of write-ahead log between the last known position of the primary and the candidate. Left out: only rpo counts.")
+                "A further bound on the same loss, in bytes of WAL between the last known position of the primary and the candidate. Left out: only rpo counts.")
         Long rpoBytes,
 
         @Default("Hold")
         @Pattern("^(Hold|Promote)$")
         @JsonPropertyDescription(
-                "What to do when even the best candidate is further behind the last known primary position than the RPO allows. Hold: stay read-only and tell a human. Promote: go on and report the loss.")
+                "What to do when even the best candidate has more replication lag than the RPO allows. Hold: stay read-only and open an Incident. Promote: go on and report the loss.")
         String onRpoBreach,
 
         @Default("Asynchronous")
         @Pattern("^(Asynchronous|Synchronous)$")
         @JsonPropertyDescription(
-                "What a commit waits for. Asynchronous: for nobody in other cities; a failover may lose the last writes. Synchronous: until half of all cities, rounded down, have received it from the primary city; no failover loses an acknowledged write, another city writes again within seconds, and each commit takes as long as the way to those cities and back.")
+                "The replication mode between cities. Asynchronous: a failover may lose the last writes. Synchronous: each commit waits until half of all cities, rounded down, have received it. No failover then loses an acknowledged write, and each commit takes one more network round trip.")
         String replication,
 
         @Default("Wait")
@@ -129,12 +130,13 @@ public record FailoverPolicySpec(
                 "What a synchronous estate does when too few other cities receive its commits. Wait: commits wait until enough do. Degrade: replication is asynchronous until then.")
         String onReplicasLost,
 
-        @Default(FailoverPolicySpec.LEASE) @JsonPropertyDescription("The lease on primacy.")
+        @Default(FailoverPolicySpec.LEASE)
+        @JsonPropertyDescription("How long the primary role lasts, and how often it is renewed.")
         Lease lease,
 
         @Default(FailoverPolicySpec.PATRONI)
         @JsonPropertyDescription(
-                "The timing that Patroni is configured with in every city. A city whose Patroni is slower than this is reported and may not hold primacy, for its fence would be later than others count on.")
+                "The timing that Patroni is configured with in every city. A city whose Patroni is slower than this is reported and may not become primary, because it would stop later than the other cities expect.")
         PatroniTiming patroni,
 
         @JsonPropertyDescription(
@@ -148,7 +150,7 @@ public record FailoverPolicySpec(
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "How long the primary city's Patroni cluster may be without a running primary, its own failover included, before the city gives up primacy. After each change of holder that follows the last within four times this it is twice as long, up to eightfold, so that databases that die or are slow in all cities don't keep primacy going round.")
+                "How long the primary city's Patroni cluster may be without a running primary, its own failover included, before the city releases the primary role. If a failover follows the previous one within four times this duration, the duration doubles, up to eightfold. That prevents endless failovers when the databases of all cities fail.")
         String databaseDownAfter,
 
         @Default("{}") @JsonPropertyDescription("How the members of each city's Patroni cluster are kept apart.")
@@ -171,33 +173,33 @@ public record FailoverPolicySpec(
         @Default("ReadOnly")
         @Pattern("^(ReadOnly|MovePrimary)$")
         @JsonPropertyDescription(
-                "What to do when all services of the primary city have been down for servicesDownAfter. ReadOnly: its database refuses writes until one works again, and its users read in the nearest city. MovePrimary: the primary moves to the nearest city whose services work, by a planned move that loses nothing, at most once after each change of holder and not before coolDown has passed.")
+                "What to do when all services of the primary city have been down for servicesDownAfter. ReadOnly: its database refuses writes until one works again, and its users read in the nearest city. MovePrimary: the primary moves to the nearest city whose services work, by a switchover, at most once after each change of primary and not before coolDown has passed.")
         String onServicesDown,
 
         @Default("false")
         @JsonPropertyDescription(
-                "True stops every move of the primary: what would have been done is shown in status and as an Event. Leases go on being renewed, so the primary keeps working.")
+                "True pauses failovers and switchovers: what would have been done is shown in status and as an Event. Leases go on being renewed, so the primary keeps working.")
         Boolean paused,
 
-        @JsonPropertyDescription("A planned move of the primary, honoured once for an id.")
+        @JsonPropertyDescription("A request for a switchover. Each id is carried out once.")
         Switchover switchover,
 
         @Default("Manual")
         @Pattern("^(Manual|Automatic)$")
         @JsonPropertyDescription(
-                "Whether the primary returns to preferredPrimary by itself, by a planned move that loses nothing, once that city stands by again and the cool-down has passed. Manual: ask with switchover.")
+                "Whether the primary returns to preferredPrimary by itself, by a switchover, once that city is a standby again and the cool-down has passed. Manual: ask with switchover.")
         String failback,
 
         @Default("10m")
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "How long after a change of holder no automatic failback happens. It never holds up a failover from a primary that dies.")
+                "How long after a change of primary no automatic failback happens. It never holds up a failover from a primary that dies.")
         String coolDown,
 
         @Default("false")
         @JsonPropertyDescription(
-                "True changes nothing anywhere: what would be done is shown in status and as an Event. An estate that is already guarded keeps its leases, and its -rw and -ro Services go on following its database.")
+                "True changes nothing anywhere: what would be done is shown in status and as an Event. An estate that Siaga already manages keeps its leases, and its -rw and -ro Services go on following its database.")
         Boolean dryRun,
 
         @JsonPropertyDescription(
@@ -237,20 +239,20 @@ public record FailoverPolicySpec(
             @Size(min = 2, max = 16)
             @Pattern(FailoverPolicySpec.DURATION)
             @JsonPropertyDescription(
-                    "How long primacy lasts without renewal. A city that can't renew stops accepting writes before another may be promoted.")
+                    "How long the primary role lasts without a renewal. A city that can't renew stops accepting writes before another may be promoted.")
             String duration,
 
             @Default("3s")
             @Size(min = 2, max = 16)
             @Pattern(FailoverPolicySpec.DURATION)
-            @JsonPropertyDescription("How often the holder renews.")
+            @JsonPropertyDescription("How often the primary city renews it, and each city sends a heartbeat.")
             String renewEvery,
 
             @Default("2s")
             @Size(min = 2, max = 16)
             @Pattern(FailoverPolicySpec.DURATION)
             @JsonPropertyDescription(
-                    "By how much the permit inside the city ends before the quorum's lease can: the largest difference allowed between the clocks of the operator and of Patroni in one city.")
+                    "How much earlier the permit inside the city expires than the quorum's lease can: the largest difference allowed between the clocks of the operator and of Patroni in one city.")
             String margin) {}
 
     /** Patroni's dynamic configuration as far as the fence depends on it. */
@@ -283,7 +285,7 @@ public record FailoverPolicySpec(
             @Size(min = 1, max = 316)
             @Pattern("^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$")
             @JsonPropertyDescription(
-                    "The label of Nodes that tells one place from another: no two members may be at the same place.")
+                    "The Node label that names a failure domain. No two members may be in the same one.")
             String topologyKey,
 
             @Default("1")

@@ -7,22 +7,22 @@ import java.util.List;
 
 /** What the operator of this city knows of the estate, what it decided last and why, and how earlier moves went. */
 public record FailoverPolicyStatus(
-        @JsonPropertyDescription("The generation of the spec this status speaks of.")
+        @JsonPropertyDescription("The generation of the spec that this status describes.")
         Long observedGeneration,
 
         @JsonPropertyDescription(
-                "The city that holds primacy as this city sees it; absent when nobody does or the quorum can't be asked.")
+                "The city that has the primary role, as this city sees it; absent when nobody does or the quorum can't be asked.")
         String holder,
 
         @JsonPropertyDescription(
                 "The city that held the highest epoch this city has seen, kept in case the quorum loses its data.")
         String lastHolder,
 
-        @JsonPropertyDescription("The highest epoch this city has seen. It grows by one with every change of holder.")
+        @JsonPropertyDescription("The highest epoch this city has seen. It grows by one with every change of primary.")
         Long epoch,
 
         @JsonPropertyDescription(
-                "The cluster ID of the quorum that this city goes by. An operator that is started and finds another one knows that the quorum was begun anew or restored from a backup while it was away, and waits until every city has spoken.")
+                "The cluster ID of the quorum that this city uses. If a starting operator finds another ID, the quorum was created again or restored from a backup. It then waits for a heartbeat from every city.")
         @Size(max = 64)
         String quorumID,
 
@@ -31,7 +31,7 @@ public record FailoverPolicyStatus(
         String phase,
 
         @JsonPropertyDescription(
-                "Readiness of the estate: Normal, Siaga 3 (degraded, writes are safe), Siaga 2 (one more failure stops writes or loses more than the recovery point), Siaga 1 (writes stopped or data at risk).")
+                "Readiness of the estate: Normal, Siaga 3 (degraded, writes are safe), Siaga 2 (one more failure stops writes or loses more than the RPO), Siaga 1 (writes stopped or data at risk).")
         String level,
 
         @JsonPropertyDescription("Why the level is not Normal.") @Size(max = 16)
@@ -51,11 +51,11 @@ public record FailoverPolicyStatus(
         @JsonPropertyDescription("The id of the last switchover that was carried out or given up.")
         String switchoverId,
 
-        @JsonPropertyDescription("The last ten changes of holder, newest first.") @Size(max = 10)
+        @JsonPropertyDescription("The last ten changes of primary, newest first.") @Size(max = 10)
         List<Move> history,
 
         @JsonPropertyDescription(
-                "What would be decided if a city were lost now, for each city and the witness; absent while the quorum can't be asked. Who would be next is looked at again every half minute.")
+                "What would be decided if a city were lost now, for each city and the witness; absent while the quorum can't be asked. The next primary is calculated again every half minute.")
         @Size(max = 7)
         List<Loss> ifLost,
 
@@ -64,7 +64,7 @@ public record FailoverPolicyStatus(
         List<PublishedName> publicNames,
 
         @JsonPropertyDescription(
-                "For whom commits wait now, whatever the spec asks for; absent while the quorum can't be asked.")
+                "The replication mode that is in effect, whatever the spec asks for; absent while the quorum can't be asked.")
         Replication replication,
 
         @JsonPropertyDescription("Data that Siaga would rewind or delete in this city; absent unless that waits.")
@@ -75,7 +75,7 @@ public record FailoverPolicyStatus(
         List<KeptCopy> copies,
 
         @JsonPropertyDescription(
-                "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters can be worked with. QuorumReachable. QuorumSpread: no one city has so many members of the quorum that its loss takes the majority, and the witness answers. QuorumSound: the quorum's members answer, have space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: this city's fence is sound. FreezeCovered: members of this city that freeze are ended before another may be promoted, even when the operator is dead. PromotionCovered: so are promotions that are under way when this city loses primacy. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. DiscardPending, while a rewind or a deletion of data waits. NamesPublished, while spec.publicNames asks for any: what this city is to publish stands in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
+                "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters can be worked with. QuorumReachable. QuorumSpread: no one city has so many members of the quorum that its loss takes the majority, and the witness answers. QuorumSound: the quorum's members answer, have space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: fencing works in this city, so it is True on a healthy primary too. ShardAssigned, if shards are used: the shard that the namespace's label names runs the estate. FreezeCovered: members of this city that freeze are ended before another may be promoted, even when the operator is dead. PromotionCovered: so are promotions that are under way when this city loses the primary role. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. DiscardPending, while a rewind or a deletion of data waits. NamesPublished, while spec.publicNames asks for any: what this city is to publish stands in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
         List<Condition> conditions) {
 
     /** For whom commits wait. */
@@ -83,11 +83,11 @@ public record FailoverPolicyStatus(
             @JsonPropertyDescription("Synchronous while a failover loses no acknowledged write, else Asynchronous.")
             String mode,
 
-            @JsonPropertyDescription("The other cities that receive the primary's log now.") @Size(max = 6)
+            @JsonPropertyDescription("The other cities that receive the primary's WAL now.") @Size(max = 6)
             List<String> inStep,
 
             @JsonPropertyDescription(
-                    "How long each commit waits for other cities, such as 12ms: the way to the last of them that is needed, and back. Absent while commits wait for nobody, or for a city that doesn't receive.")
+                    "How long each commit waits for other cities, such as 12ms: the round trip to the farthest one that is needed. Absent while replication is asynchronous, or for a city that doesn't receive.")
             String commitWait) {}
 
     /** One record that this city asks ExternalDNS to publish. */
@@ -96,7 +96,7 @@ public record FailoverPolicyStatus(
 
             @JsonPropertyDescription("A, AAAA or CNAME.") String type,
 
-            @JsonPropertyDescription("The addresses, or the one other name, that it leads to.") @Size(max = 8)
+            @JsonPropertyDescription("The addresses, or the one other name, that it resolves to.") @Size(max = 8)
             List<String> targets) {}
 
     /** What would be decided if one city were lost. */
@@ -119,7 +119,7 @@ public record FailoverPolicyStatus(
             String at,
 
             @JsonPropertyDescription(
-                    "Which city would make room for its users; absent where no service says what scales it.")
+                    "Which city would scale up for its users; absent where no service says what scales it.")
             @Size(max = 8)
             List<Scaling> scaling) {}
 
@@ -127,7 +127,7 @@ public record FailoverPolicyStatus(
     public record Scaling(
             @JsonPropertyDescription("The service.") String service,
 
-            @JsonPropertyDescription("The city to which its users would go; absent when none has room.")
+            @JsonPropertyDescription("The city to which its users would go; absent when none has the capacity.")
             String city,
 
             @JsonPropertyDescription("How many replicas work there now.")
@@ -168,7 +168,7 @@ public record FailoverPolicyStatus(
             @JsonPropertyDescription("The epoch that began.")
             Long epoch,
 
-            @JsonPropertyDescription("The city that held primacy before.")
+            @JsonPropertyDescription("The previous primary city.")
             String from,
 
             @JsonPropertyDescription("The city that took over.")
@@ -177,7 +177,7 @@ public record FailoverPolicyStatus(
             @JsonPropertyDescription("Why.") String reason,
 
             @JsonPropertyDescription(
-                    "When the old primary's city gave its last sign of life or, if it gave primacy up itself, was last seen with a primary (RFC 3339).")
+                    "When the old primary's city sent its last heartbeat or, if it released the primary role itself, was last seen with a primary (RFC 3339).")
             String startedAt,
 
             @JsonPropertyDescription("When the new primary accepted writes (RFC 3339).")
@@ -188,15 +188,15 @@ public record FailoverPolicyStatus(
             Double rtoSeconds,
 
             @JsonPropertyDescription(
-                    "Bytes of log that only the old primary had. Absent as long as that isn't certain: after a failover until the old primary is back and has counted them.")
+                    "Bytes of WAL that only the old primary had. Absent as long as that isn't certain: after a failover until the old primary is back and has counted them.")
             Long lostBytes,
 
             @JsonPropertyDescription(
-                    "While lostBytes is absent: bytes of log that the old primary is known to have had and the new one never received.")
+                    "While lostBytes is absent: bytes of WAL that the old primary is known to have had and the new one never received.")
             Long lostBytesAtLeast,
 
             @JsonPropertyDescription(
-                    "While lostBytes is absent: what may be lost, at the rate at which log was written in the minute before; once the old primary is back, up to the end of the segment in which its log ended.")
+                    "While lostBytes is absent: what may be lost, at the rate at which WAL was written in the minute before; once the old primary is back, up to the end of the segment in which its WAL ended.")
             Long lostBytesAtMost,
 
             @JsonPropertyDescription(
@@ -204,7 +204,7 @@ public record FailoverPolicyStatus(
             Double lostSecondsAtMost,
 
             @JsonPropertyDescription(
-                    "Bytes of log that only the old primary had when it came back; absent until then. They were given up.")
+                    "Bytes of WAL that only the old primary had when it came back; absent until then. They were given up.")
             Long divergedBytes,
 
             @JsonPropertyDescription(
@@ -219,7 +219,8 @@ public record FailoverPolicyStatus(
                     "How many transactions only the old primary had committed; absent until its WAL is kept. kubectl siaga lost lists them.")
             Long lostTransactions,
 
-            @JsonPropertyDescription("The move's OpenTelemetry trace, where this city's operator sends traces.")
+            @JsonPropertyDescription(
+                    "The OpenTelemetry trace of this change of primary, where this city's operator sends traces.")
             String traceID,
 
             @JsonPropertyDescription(

@@ -20,7 +20,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @SchemaCustomizer(value = Explained.class, input = """
                 One incident: declared, acknowledged, mitigated, resolved, and closed with its postmortem. Humans fill in the spec step by step.
                 What humans say of the incident. Times are RFC 3339 such as 2026-11-20T12:00:00Z; durations are text such as 10m.
-                What Siaga makes of it: the phase, the timeline, who was told, how long it took.
+                What Siaga makes of it: the phase, the timeline, who was notified, how long it took.
                 """)
 @AdditionalPrinterColumn(name = "Severity", jsonPath = ".status.severity")
 @AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")

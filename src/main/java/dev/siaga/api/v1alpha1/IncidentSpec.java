@@ -58,7 +58,7 @@ import java.util.List;
         message = "declared can't be changed: all measures count from it")
 @ValidationRule(
         value = "!has(oldSelf.updates) || (has(self.updates) && self.updates.size() >= oldSelf.updates.size())",
-        message = "updates can only grow: what stakeholders were told stays on record")
+        message = "updates can only grow: sent updates stay on record")
 @ValidationRule(
         value =
                 "!has(oldSelf.reopenings) || (has(self.reopenings) && self.reopenings.size() >= oldSelf.reopenings.size())",
@@ -102,7 +102,7 @@ public record IncidentSpec(
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "Within which time it must be acknowledged before the next contact is told. By default what the response table says.")
+                "Within which time it must be acknowledged before the next contact is notified. By default what the response table says.")
         String respondWithin,
 
         @Size(min = 2, max = 16)
@@ -115,7 +115,7 @@ public record IncidentSpec(
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "How long the measurement that declared it must stay calm before a SEV3 or SEV4 resolves itself. SEV1 and SEV2 never do.")
+                "How long the measurement that declared it must stay healthy before a SEV3 or SEV4 resolves itself. SEV1 and SEV2 never do.")
         String settle,
 
         @Size(min = 1, max = 253)
@@ -125,7 +125,7 @@ public record IncidentSpec(
         @Pattern("^[0-9a-f]{32}$")
         @Size(min = 32, max = 32)
         @JsonPropertyDescription(
-                "The OpenTelemetry trace of the move of the primary that it was declared for, where moves are traced. Written by Siaga.")
+                "The OpenTelemetry trace of the failover that it was declared for, if tracing is on. Written by Siaga.")
         String traceID,
 
         @Required @JsonPropertyDescription("Who declared it, and when.")
@@ -145,12 +145,12 @@ public record IncidentSpec(
         IncidentStamp acknowledged,
 
         @JsonPropertyDescription(
-                "Conditions, actions, needs: what stakeholders are told. Give it a new time whenever it changes.")
+                "A report of conditions, actions and needs for the stakeholders. Give it a new time whenever it changes.")
         IncidentCanReport can,
 
         @Size(max = 200)
         @JsonPropertyDescription(
-                "What stakeholders were told, oldest first. Due every 15m at SEV1, 30m at SEV2, 1h at SEV3, 24h at SEV4.")
+                "The updates for the stakeholders, oldest first. Due every 15m at SEV1, 30m at SEV2, 1h at SEV3, 24h at SEV4.")
         List<IncidentDeed> updates,
 
         @JsonPropertyDescription("What ended the harm for now.")
@@ -176,7 +176,7 @@ public record IncidentSpec(
 
         @Size(max = 40)
         @Pattern(IncidentStamp.TIME)
-        @JsonPropertyDescription("Since when the measurement that declared it is calm again. Written by Siaga.")
+        @JsonPropertyDescription("Since when the measurement that declared it is healthy again. Written by Siaga.")
         String calmSince,
 
         @Size(max = 50)
@@ -203,7 +203,7 @@ public record IncidentSpec(
             @Required
             @Size(min = 1, max = 40)
             @JsonPropertyDescription(
-                    "IncidentCommander (decides), CommunicationsLead (tells stakeholders) or TechnicalLead (repairs).")
+                    "IncidentCommander (decides), CommunicationsLead (informs stakeholders) or TechnicalLead (repairs).")
             String role,
 
             @Required

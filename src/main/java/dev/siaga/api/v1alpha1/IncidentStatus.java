@@ -7,7 +7,7 @@ import java.util.List;
 
 /** What Siaga makes of an incident. All that must survive a restart stands here. */
 public record IncidentStatus(
-        @JsonPropertyDescription("The generation of the spec this status speaks of.")
+        @JsonPropertyDescription("The generation of the spec that this status describes.")
         Long observedGeneration,
 
         @JsonPropertyDescription(
@@ -32,19 +32,19 @@ public record IncidentStatus(
         @Size(max = 64) @JsonPropertyDescription("Each phase it entered, by whom and when, oldest first.")
         List<Step> steps,
 
-        @JsonPropertyDescription("How often the next contact was told because nobody acknowledged.")
+        @JsonPropertyDescription("How often the next contact was notified because nobody acknowledged.")
         Integer escalations,
 
         @JsonPropertyDescription("How many reopenings were dealt with.")
         Integer reopenings,
 
-        @JsonPropertyDescription("How many of spec.updates were told.")
+        @JsonPropertyDescription("How many of spec.updates were sent.")
         Integer updatesTold,
 
         @JsonPropertyDescription("How many of spec.observations stand on the timeline.")
         Integer observationsTold,
 
-        @JsonPropertyDescription("The time of the CAN report that was told last (RFC 3339).")
+        @JsonPropertyDescription("The time of the CAN report that was sent last (RFC 3339).")
         String canTold,
 
         @JsonPropertyDescription(
@@ -66,25 +66,26 @@ public record IncidentStatus(
         @JsonPropertyDescription("What happened, oldest first: at most a hundred entries, the steps among them.")
         List<Entry> timeline,
 
-        @JsonPropertyDescription("How many entries made room for later ones: timelineArchive keeps them.")
+        @JsonPropertyDescription("How many old entries were removed from the timeline: timelineArchive keeps them.")
         Integer timelineDropped,
 
         @JsonPropertyDescription(
-                "The ConfigMap that keeps the entries that made room, each one line of JSON in timeline.jsonl. It goes when the incident goes.")
+                "The ConfigMap that keeps the removed entries, each one line of JSON in timeline.jsonl. It goes when the incident goes.")
         String timelineArchive,
 
         @JsonPropertyDescription("The number of the timeline's last entry whose recipients were found.")
         Integer posted,
 
         @Size(max = 200)
-        @JsonPropertyDescription("Each sink that was told of the incident or is to be. All of them hear of its end.")
+        @JsonPropertyDescription(
+                "Each sink that was or will be notified of the incident. All of them are notified of its end.")
         List<Hearer> hearers,
 
-        @Size(max = 100) @JsonPropertyDescription("Which entry was or is to be told to which sink.")
+        @Size(max = 100) @JsonPropertyDescription("Which entry was or will be sent to which sink.")
         List<Delivery> deliveries,
 
         @JsonPropertyDescription(
-                "Accepted: every field of the spec could be honoured. Notified: everybody who must hear of it has heard. Answered: somebody took it on. Mirrored: another city can go on with it if this one is lost.")
+                "Accepted: every field of the spec could be honoured. Notified: all notifications were delivered. Answered: somebody took it on. Mirrored: another city can go on with it if this one is lost.")
         List<Condition> conditions) {
 
     /** One phase entered. */
@@ -140,7 +141,7 @@ public record IncidentStatus(
             @JsonPropertyDescription("The sink, as the notification settings name it.")
             String sink,
 
-            @JsonPropertyDescription("The severity that it was told last; absent once it was told that this is over.")
+            @JsonPropertyDescription("The severity that was sent to it last; absent once the end was sent.")
             String severity,
 
             @Size(max = 100)
@@ -166,14 +167,13 @@ public record IncidentStatus(
             @JsonPropertyDescription("How often it was tried.")
             Integer attempts,
 
-            @JsonPropertyDescription("Since when it is to be told (RFC 3339).")
+            @JsonPropertyDescription("Since when it waits to be sent (RFC 3339).")
             String posted,
 
             @JsonPropertyDescription("When it may be tried next while Pending, when it ended otherwise (RFC 3339).")
             String at,
 
-            @JsonPropertyDescription("What stood in the way last.")
-            String trouble,
+            @JsonPropertyDescription("The last error.") String trouble,
 
             @Size(max = 100)
             @JsonPropertyDescription(

@@ -11,7 +11,7 @@ import java.util.List;
 /** The names by which users outside of the clusters find the estate, for ExternalDNS to publish. */
 @ValidationRule(
         value = "self.names.all(n, self.names.exists_one(m, m.host == n.host))",
-        message = "publicNames names a host twice: a name leads to one thing, and one city publishes it")
+        message = "publicNames names a host twice: a name has one target, and one city publishes it")
 @ValidationRule(
         value = "duration(self.ttl) >= duration('5s') && duration(self.ttl) <= duration('1h')",
         message =
@@ -24,7 +24,7 @@ public record PublicNames(
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "How long resolvers may remember where a name leads. Some providers have a least value of their own.")
+                "How long resolvers may remember the records. Some providers have a minimum of their own.")
         String ttl,
 
         @Required @Size(min = 1, max = 32) @JsonPropertyDescription("The names, each of a host of its own.")
@@ -35,11 +35,11 @@ public record PublicNames(
     /** One name, and what it leads to. */
     @ValidationRule(
             value = "(self.to == 'Service') == has(self.service)",
-            message = "service says which service a name leads to: give it with to: Service, and only there")
+            message = "service says which service a name resolves to: give it with to: Service, and only there")
     @ValidationRule(
             value = "self.to != 'Primary' || !has(self.city)",
             message =
-                    "the primary has no city of its own: only the city that holds primacy may publish where writes go; remove city")
+                    "the primary has no city of its own: only the primary city may publish where writes go; remove city")
     public record Name(
             @Required
             @Size(min = 3, max = 253)
@@ -51,7 +51,7 @@ public record PublicNames(
             @Required
             @Pattern("^(Primary|Readers|Service)$")
             @JsonPropertyDescription(
-                    "Primary: where writes go, the publicAddresses.primary of the city that holds primacy. Readers: where reads go. Service: the gateway of the city that serves.")
+                    "Primary: where writes go, the publicAddresses.primary of the primary city. Readers: where reads go. Service: the gateway of the city that serves.")
             String to,
 
             @Size(min = 1, max = 32)
@@ -61,6 +61,6 @@ public record PublicNames(
 
             @Size(min = 1, max = 32)
             @JsonPropertyDescription(
-                    "The city whose users this name is for: that city publishes it, and it leads to where its users are sent, be that another city. Left out: the name is the estate's, published by the city that holds primacy, and leads to where that city's users are sent.")
+                    "The city whose users this name is for: that city publishes it, and it resolves to where its users are sent, also if that is another city. Left out: the name is the estate's, published by the primary city, and resolves to where that city's users are sent.")
             String city) {}
 }

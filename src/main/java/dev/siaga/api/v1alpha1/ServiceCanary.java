@@ -13,7 +13,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 @ValidationRule(
         value = "!self.label.startsWith('__') && !(self.label in ['le', 'quantile'])",
         message =
-                "canary.label must be a label that tells the canary's series from the others', such as role or version")
+                "canary.label must be a label that distinguishes the canary's series from the others, such as role or version")
 public record ServiceCanary(
         @Required
         @Size(min = 1, max = 64)

@@ -26,7 +26,7 @@ import java.util.Map;
 @ValidationRule(
         value = "self.scope == oldSelf.scope",
         message =
-                "scope can't be changed, for what is counted and whose incident it is change with it: delete the ServiceSLO and create it anew")
+                "scope can't be changed, because it decides what is counted and which city opens the incident: delete the ServiceSLO and create it again")
 @ValidationRule(
         value = "!has(self.objective) || (self.objective > 0.0 && self.objective < 100.0)",
         message =
@@ -57,7 +57,7 @@ import java.util.Map;
         value =
                 "duration(self.blindAfter) >= duration(self.evaluateEvery) && duration(self.blindAfter) <= duration('24h')",
         message =
-                "blindAfter must lie between evaluateEvery and 24h: one evaluation that fails is no blindness; 10m is usual")
+                "blindAfter must lie between evaluateEvery and 24h: one failed evaluation should open no Incident; 10m is usual")
 @ValidationRule(
         value = "!has(self.indicator.saturation) || self.recording == 'None'",
         message = "recording has no meaning for a saturation, which has no counts to record: remove it")
@@ -128,7 +128,7 @@ public record ServiceSLOSpec(
         @Default("None")
         @Pattern("^(None|PrometheusRule)$")
         @JsonPropertyDescription(
-                "PrometheusRule: recording rules for the Prometheus Operator are kept in a PrometheusRule siaga-<name> beside this, and long windows are read from what they record, once that is old enough; None: they are counted anew each time, which over 30 days is dear.")
+                "PrometheusRule: recording rules for the Prometheus Operator are kept in a PrometheusRule siaga-<name> beside this, and long windows are read from what they record, once that is old enough; None: they are calculated each time, which is expensive over 30 days.")
         String recording,
 
         @Size(max = 8)

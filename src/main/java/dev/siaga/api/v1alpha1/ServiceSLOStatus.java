@@ -7,7 +7,7 @@ import java.util.List;
 
 /** What this city measured last, what is left of the budget, and which tier fires. Figures are written when something changes, and every two minutes. */
 public record ServiceSLOStatus(
-        @JsonPropertyDescription("The generation of the spec this status speaks of.")
+        @JsonPropertyDescription("The generation of the spec that this status describes.")
         Long observedGeneration,
 
         @JsonPropertyDescription("When this city last asked its Prometheus (RFC 3339), with whatever result.")
@@ -32,11 +32,11 @@ public record ServiceSLOStatus(
         Firing firing,
 
         @JsonPropertyDescription(
-                "For which reasons nothing can be judged, and since when; absent while everything can. One that is over stays for as long as blindAfter.")
+                "Why it can't be evaluated, and since when; absent while everything can. One that is over stays for as long as blindAfter.")
         @Size(max = 3)
         List<Blind> blind,
 
-        @JsonPropertyDescription("What was asked and answered for the last judgement.") @Size(max = 8)
+        @JsonPropertyDescription("What was asked and answered in the last evaluation.") @Size(max = 8)
         List<Evidence> evidence,
 
         @JsonPropertyDescription(
@@ -99,7 +99,7 @@ public record ServiceSLOStatus(
             String tierSince,
 
             @JsonPropertyDescription(
-                    "Since when it has been calm (RFC 3339): it ends when that has lasted for two short windows.")
+                    "Since when it has been below its threshold (RFC 3339): it ends when that has lasted for two short windows.")
             String calmSince,
 
             @JsonPropertyDescription("Within what time somebody must answer.")
@@ -145,12 +145,13 @@ public record ServiceSLOStatus(
             @JsonPropertyDescription("How often they were compared.")
             Integer looks,
 
-            @JsonPropertyDescription("How much speaks for its failing more often than the others. Siaga's own notes.")
+            @JsonPropertyDescription(
+                    "The statistical evidence that it fails more often than the others. Only Siaga reads this.")
             @Size(max = 8)
             List<Double> againstOthers,
 
             @JsonPropertyDescription(
-                    "How much speaks for its failing more often than the objective allows. Siaga's own notes.")
+                    "The statistical evidence that it fails more often than the objective allows. Only Siaga reads this.")
             @Size(max = 8)
             List<Double> againstObjective) {}
 

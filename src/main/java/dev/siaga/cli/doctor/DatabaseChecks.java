@@ -36,7 +36,7 @@ final class DatabaseChecks {
                                         .anyMatch(member -> member.postgres().isEmpty()),
                                 Finding.unknown(
                                         check,
-                                        "Patroni didn't tell the version of PostgreSQL through the API server's proxy. PostgreSQL 18 needs Patroni 4.1.4 or newer")));
+                                        "Patroni didn't report the version of PostgreSQL through the API server's proxy. PostgreSQL 18 needs Patroni 4.1.4 or newer")));
     }
 
     private static Optional<Finding> logicalSlots(Facts facts) {
@@ -50,7 +50,7 @@ final class DatabaseChecks {
                                                 ? "wal_level is logical. If a consumer such as Debezium has a slot, that slot is missing after the primary has moved to another city"
                                                 : "when the primary moves to another city, Patroni makes the slots %s again at the new position: their consumers miss the unread changes without an error"
                                                         .formatted(Doctor.some(permanent)),
-                                        "let each consumer take a new snapshot after a move: see docs/operations.md, Logical replication"))
+                                        "let each consumer take a new snapshot after each failover or switchover: see docs/replication.md#logical-replication"))
                 : Optional.empty();
     }
 

@@ -28,7 +28,7 @@ public final class Doctor {
     public static List<Finding> examine(Facts facts, List<Facts> others) {
         return Stream.of(
                         facts.operator().judged("operator", Doctor::operator),
-                        facts.rights().judged("operator's rights", RightsChecks::rights),
+                        facts.rights().judged("operator's permissions", RightsChecks::rights),
                         facts.guard().judged("fence", Doctor::guard),
                         conditions(facts),
                         facts.cloudNativePg()
@@ -97,7 +97,7 @@ public final class Doctor {
                             "no replica of the operator is ready: nobody renews the permit, and nobody takes over for this city",
                             "kubectl logs deployment/siaga in the operator's namespace; it isn't ready while the quorum or a database member can't be reached"));
         }
-        String why = ": one must go on renewing primacy while another is replaced";
+        String why = ": one must go on renewing the permits while another is replaced";
         if (operator.wanted() < 2) {
             return List.of(Finding.advice(check, "it has no second replica" + why, "run two replicas"));
         }
@@ -136,7 +136,7 @@ public final class Doctor {
         return Finding.fault(
                 "fence",
                 "the %s %s: the API server doesn't hold the database to the permit".formatted(part.name(), how),
-                "a living operator puts it right within seconds; else " + INSTALL);
+                "a running operator repairs it within seconds. Otherwise " + INSTALL);
     }
 
     private static Finding awaited(String check) {
@@ -152,7 +152,7 @@ public final class Doctor {
                 "Valid", "manifests",
                 "QuorumReachable", "quorum",
                 "QuorumSound", "quorum's members",
-                "Fenced", "fence's soundness",
+                "Fenced", "fencing",
                 "FreezeCovered", "frozen members",
                 "PromotionCovered", "promotions under way",
                 "Placed", "placement, as seen by the operator",
@@ -228,13 +228,13 @@ public final class Doctor {
         String check = "one database";
         Set<String> distinct = Set.copyOf(systems.values());
         return switch (distinct.size()) {
-            case 0 -> List.of(Finding.unknown(check, "no city has told its system identifier yet"));
+            case 0 -> List.of(Finding.unknown(check, "no city has reported its system identifier yet"));
             case 1 ->
                 List.of(Finding.good(
                         check,
                         systems.size() == 1
-                                ? "1 city tells its system identifier"
-                                : "%d cities tell the same system identifier".formatted(systems.size())));
+                                ? "1 city reports its system identifier"
+                                : "%d cities report the same system identifier".formatted(systems.size())));
             default ->
                 List.of(
                         Finding.fault(
@@ -244,7 +244,7 @@ public final class Doctor {
                                                 .map(entry -> entry.getKey() + " " + entry.getValue())
                                                 .sorted()
                                                 .collect(Collectors.joining(", ")),
-                                "clone the wrong ones anew as standby clusters of the primary city; no city of another system is ever promoted"));
+                                "clone the wrong ones again as standby clusters of the primary city; no city of another system is ever promoted"));
         };
     }
 
@@ -253,7 +253,7 @@ public final class Doctor {
             return List.of(
                     Finding.fault(
                             "succession",
-                            "Patroni doesn't tell on which timeline this city stands, so the city is never promoted",
+                            "Patroni doesn't report this city's timeline, so the city is never promoted",
                             "let the replication user connect to PostgreSQL from the same Pod: a line of pg_hba for replication from 127.0.0.1/32"));
         }
         return List.of(succession

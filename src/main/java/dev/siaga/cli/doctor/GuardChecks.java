@@ -17,7 +17,7 @@ final class GuardChecks {
         }
         if (!guards.configured() || !guards.unmounted().isEmpty()) {
             String what = guards.configured()
-                    ? "%s: no guards that keep WAL".formatted(Doctor.some(guards.unmounted()))
+                    ? "%s: no guard scripts that keep WAL".formatted(Doctor.some(guards.unmounted()))
                     : "Patroni doesn't run guard-rewind.sh";
             return List.of(Finding.advice(
                     CHECK,
@@ -30,10 +30,11 @@ final class GuardChecks {
         }
         return List.of(
                 guards.unproven().isEmpty()
-                        ? Finding.good(CHECK, "each member has run the guards, which keep the WAL before a rewind")
+                        ? Finding.good(
+                                CHECK, "each member has run the guard scripts, which keep the WAL before a rewind")
                         : Finding.unknown(
                                 CHECK,
-                                "%s: the guards haven't run there yet. Let the container run guard-rewind.sh --announce before it starts Patroni"
+                                "%s: the guard scripts haven't run there yet. Let the container run guard-rewind.sh --announce before it starts Patroni"
                                         .formatted(Doctor.some(guards.unproven()))));
     }
 }

@@ -68,7 +68,7 @@ final class PatroniChecks {
                         !settings.rewinds(),
                         Finding.fault(
                                 "rewind",
-                                "use_pg_rewind is off: an old primary that comes back must be cloned anew",
+                                "use_pg_rewind is off: an old primary that comes back must be cloned again",
                                 owner.toSet().apply("postgresql.use_pg_rewind: true")))
                 .ifPresent(findings::add);
         failedRewind(settings, owner).filter(_ -> settings.rewinds()).ifPresent(findings::add);
@@ -80,11 +80,11 @@ final class PatroniChecks {
                                 "SHOW data_checksums; if off, set postgresql.parameters.wal_log_hints: on and restart"))
                 .ifPresent(findings::add);
         if (findings.isEmpty()) {
-            findings.add(Finding.good("rewind", "an old primary is rewound, or cloned anew when that fails"));
+            findings.add(Finding.good("rewind", "an old primary is rewound, or cloned again when that fails"));
         }
         findings.add(
                 Finding.unknown(
-                        "rewind's rights",
+                        "pg_rewind's privileges",
                         "only the database knows: unless the rewind user is a superuser, it needs EXECUTE on pg_ls_dir, pg_stat_file and pg_read_binary_file (both forms), and the same password in all cities"));
         return findings;
     }
@@ -131,14 +131,13 @@ final class PatroniChecks {
     private static Finding missing(String city, String slot) {
         return Finding.fault(
                 "slot for " + city,
-                "Patroni here keeps no permanent physical slot %s: the log may be gone before %s has it"
+                "Patroni here keeps no permanent physical slot %s: the WAL may be removed before %s has it"
                         .formatted(slot, city),
                 remedy(slot));
     }
 
     private static Finding everywhere(String city, String slot, Facts.Slots slots) {
-        String what =
-                "as a standby this city holds its log back for %s, which doesn't read it from here".formatted(city);
+        String what = "as a standby this city keeps WAL for %s, which doesn't read it from here".formatted(city);
         return slots.bounded()
                 ? Finding.advice("slot for " + city, what + ", up to max_slot_wal_keep_size", remedy(slot))
                 : Finding.fault("slot for " + city, what + ": that fills the disk", remedy(slot));
@@ -154,7 +153,7 @@ final class PatroniChecks {
             return List.of(Finding.fault(
                     "members",
                     "no Pod carries the scope label: the operator finds no Patroni here",
-                    "look at patroni.scope and patroni.scopeLabel of the CityCluster"));
+                    "check patroni.scope and patroni.scopeLabel of the CityCluster"));
         }
         List<Finding> findings = new ArrayList<>();
         Doctor.when(

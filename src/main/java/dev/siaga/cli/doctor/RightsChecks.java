@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Whether the operator may do what it must, and not much more. */
 final class RightsChecks {
-    private static final String CHECK = "operator's rights";
+    private static final String CHECK = "operator's permissions";
 
     private RightsChecks() {}
 
@@ -40,6 +40,6 @@ final class RightsChecks {
         return Finding.advice(
                 "operator's reach",
                 "the operator may change Pods, ConfigMaps and Services also where no estate is",
-                "narrow that as docs/security.md#only-where-estates-are shows");
+                "narrow that as docs/security.md#permissions-only-where-estates-are shows");
     }
 }

@@ -20,7 +20,7 @@ final class SecretChecks {
         if (missing.isEmpty()) {
             return List.of(Finding.fault(
                     check,
-                    "is not there: the operator can't tell Patroni anything",
+                    "is not there: the operator can't change Patroni",
                     "create it, or name another in the CityCluster"));
         }
         return missing.get().isEmpty()
@@ -47,7 +47,7 @@ final class SecretChecks {
                 : List.of(
                         Finding.fault(
                                 check,
-                                "may not be read by the operator: it can't tell Patroni anything",
+                                "may not be read by the operator: it can't change Patroni",
                                 "grant its ServiceAccount to get it by its name, with a Role of this namespace as docs/security.md shows"));
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /** Whether the other cities' addresses answer this city's operator, whom its own address admits, and what synchronous replication costs, or would. */
 final class WayChecks {
-    static final String CHECK = "ways to other cities";
+    static final String CHECK = "network to other cities";
 
     static final String BALANCER = "streaming address";
     private static final String COST = "cost of a commit";
@@ -28,7 +28,8 @@ final class WayChecks {
         }
         findings.add(commits.cost()
                 .map(time -> Finding.good(COST, there(commits) + ": " + cost(awaited, time)))
-                .orElseGet(() -> Finding.unknown(COST, "no way is known yet: it is measured to the primary")));
+                .orElseGet(
+                        () -> Finding.unknown(COST, "no round-trip time is known yet: it is measured to the primary")));
         return findings;
     }
 
@@ -72,7 +73,7 @@ final class WayChecks {
         if (!service.leader()) {
             return Finding.advice(
                     BALANCER,
-                    name + " may lead to a replica: it wasn't seen to select only the member that leads",
+                    name + " may lead to a replica: it wasn't seen to select only Patroni's leader",
                     "let it select the primary by Patroni's role label, or name another load balancer in streaming.host");
         }
         return service.internal()
@@ -91,7 +92,9 @@ final class WayChecks {
                 "let the operator's Pods reach it: firewalls, network policies, streaming.host and port of that CityCluster";
         return awaited
                 ? Finding.fault(
-                        CHECK, message + ": if that city is lost, this one can't tell, and waits for the fence", remedy)
+                        CHECK,
+                        message + ": if that city is lost, this one can't detect that, and waits for the fence",
+                        remedy)
                 : Finding.advice(CHECK, message, remedy);
     }
 

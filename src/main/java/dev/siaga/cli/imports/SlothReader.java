@@ -117,7 +117,7 @@ final class SlothReader {
         }
         String known = LevelDraft.enclosed(ratio.get().text()) + " > -Inf";
         draft.queries(known, "count(" + known + ")", true);
-        harvest.lost(path, "a ratio doesn't tell the number of events, so each second counts as one event");
+        harvest.lost(path, "a ratio doesn't contain the number of events, so each second counts as one event");
         Query.reportGrouping(harvest, ratio.get());
         return true;
     }

@@ -91,9 +91,8 @@ final class CitySituations {
                         s,
                         "lag",
                         city,
-                        "%s is too far behind the primary".formatted(city),
-                        "%s. While it is, %s can't take over within the recovery point"
-                                .formatted(found.message(), city),
+                        "%s has too much replication lag".formatted(city),
+                        "%s. Meanwhile %s can't take over within the RPO".formatted(found.message(), city),
                         anotherInTime(s, city) ? Severity.SEV3 : Severity.SEV2,
                         Optional.empty()));
         };

@@ -132,7 +132,7 @@ final class EstateCauses {
                                 estate,
                                 seen,
                                 "A failover of %s may lose writes".formatted(estate.policy()),
-                                "Too few other cities stream from %s, so commits wait for none, as onReplicasLost of the policy wants it. They wait again when enough do",
+                                "Too few other cities stream from %s, so replication is asynchronous, as onReplicasLost of the policy allows. It becomes synchronous again when enough cities stream",
                                 Severity.SEV3));
     }
 
@@ -177,7 +177,7 @@ final class EstateCauses {
                 Optional.of(held(
                         estate,
                         seen,
-                        "%s isn't guarded yet".formatted(estate.policy()),
+                        "%s isn't managed by Siaga yet".formatted(estate.policy()),
                         decision.message() + ". Until then no city takes over from another",
                         Severity.SEV3));
             case WRITES, WRITES_BY_POLICY ->

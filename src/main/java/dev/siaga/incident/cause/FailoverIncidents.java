@@ -158,16 +158,16 @@ public class FailoverIncidents {
                 switch (move.loss()) {
                     case Loss.Known(long bytes)
                     when bytes == 0 ->
-                        "%s came back: its log holds nothing that the new primary lacks".formatted(from(move));
+                        "%s came back: its WAL has nothing that the new primary lacks".formatted(from(move));
                     case Loss.Known(long bytes) ->
-                        "%s came back with %d bytes of log that it alone had%s; they were given up: %s"
+                        "%s came back with %d bytes of WAL that only it had%s; they are lost: %s"
                                 .formatted(from(move), bytes, whose(move), committed(move));
                     case Loss.Unknown unknown
                     when unknown.atLeast() == 0 ->
-                        "%s came back, perhaps with log that it alone had%s, at most %d bytes, %s; any such log was given up: %s"
+                        "%s came back, perhaps with WAL that only it had%s, at most %d bytes, %s; any such WAL is lost: %s"
                                 .formatted(from(move), whose(move), most(unknown), INEXACT, committed(move));
                     case Loss.Unknown unknown ->
-                        "%s came back with log that it alone had%s, at least %d bytes and at most %d, %s; it was given up: %s"
+                        "%s came back with WAL that only it had%s, at least %d bytes and at most %d, %s; it is lost: %s"
                                 .formatted(
                                         from(move),
                                         whose(move),
@@ -205,7 +205,7 @@ public class FailoverIncidents {
 
     private static String lost(PrimaryChange move) {
         if (move.synchronous() && !move.reported()) {
-            return "what was lost isn't known until %s is back: no acknowledged write, if commits waited for other cities until the end"
+            return "what was lost isn't known until %s is back: no acknowledged write, if replication was synchronous until the end"
                     .formatted(from(move));
         }
         return switch (move.loss()) {

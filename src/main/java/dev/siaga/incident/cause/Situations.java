@@ -102,7 +102,7 @@ record Situations(
     Optional<String> down(City city) {
         Heartbeat heartbeat = beacons.get(city);
         return heartbeat == null
-                ? Optional.of("is not heard of")
+                ? Optional.of("sends no heartbeat")
                 : heartbeat.healthy() == 0 ? Optional.of("has no database that runs") : Optional.empty();
     }
 

@@ -22,7 +22,7 @@ final class Election {
         return q.view() == Quorum.View.CATCHING_UP
                 ? Optional.of(new Hold(
                         Reason.STALE_VIEW,
-                        "this city has just come in touch with the quorum: waiting until the others have spoken since"))
+                        "this city has just reconnected to the quorum: waiting for new heartbeats from the others"))
                 : Optional.empty();
     }
 
@@ -33,7 +33,7 @@ final class Election {
         if (first.isEmpty()) {
             return new Hold(
                     Reason.NO_CANDIDATE,
-                    "no reachable city has a healthy database of system %s on timeline %d and a sound fence"
+                    "no reachable city has a healthy database of system %s on timeline %d and working fencing"
                             .formatted(last.systemIdentifier(), last.timeline()));
         }
         Heartbeat best = first.get();

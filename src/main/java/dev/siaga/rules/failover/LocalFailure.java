@@ -26,12 +26,14 @@ final class LocalFailure {
         if (downtime(s).compareTo(limit(s, q)) >= 0) {
             return Optional.empty();
         }
-        String longer = shortTerms(q) == 0 ? "" : " (more than usual, for the last reign was short)";
+        String longer = shortTerms(q) == 0
+                ? ""
+                : " (more than usual, because the last primary failed soon after its promotion)";
         return Optional.of(new Hold(
                 Reason.AWAITING_LOCAL_PRIMARY,
                 withoutPrimary(
                         s,
-                        "%d s; primacy is given up after %d s%s if another city can take it"
+                        "%d s; the primary role is released after %d s%s if another city can take it"
                                 .formatted(downtime(s).toSeconds(), limit(s, q).toSeconds(), longer))));
     }
 
@@ -41,7 +43,7 @@ final class LocalFailure {
             return new StepDown(
                     h.epoch(),
                     Reason.DATABASE_DOWN,
-                    "only %s may be primary here, and it is gone or has less than another member: giving up primacy, to choose again"
+                    "only %s may be primary here, and it is gone or has less than another member: releasing the primary role, for a new election"
                             .formatted(passedOver.get()));
         }
         if (!Election.possible(s, q)) {
@@ -53,7 +55,9 @@ final class LocalFailure {
                                     .formatted(limit(s, q).toSeconds())));
         }
         return new StepDown(
-                h.epoch(), Reason.DATABASE_DOWN, withoutPrimary(s, downtime(s).toSeconds() + " s: giving up primacy"));
+                h.epoch(),
+                Reason.DATABASE_DOWN,
+                withoutPrimary(s, downtime(s).toSeconds() + " s: releasing the primary role"));
     }
 
     private static String withoutPrimary(Snapshot s, String howLong) {

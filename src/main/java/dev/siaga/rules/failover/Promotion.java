@@ -28,7 +28,7 @@ final class Promotion {
     static Optional<FailoverDecision> releaseIfIneligible(Snapshot s, Holder h) {
         return s.ineligibleReason()
                 .map(why -> new FailoverDecision.Release(
-                        h.epoch(), Reason.FENCE_UNSOUND, "this city may not hold primacy: " + why));
+                        h.epoch(), Reason.FENCE_UNSOUND, "this city may not be primary: " + why));
     }
 
     static FailoverDecision writePermit(Holder h) {
@@ -56,7 +56,7 @@ final class Promotion {
                 .map(_ -> new StepDown(
                         h.epoch(),
                         Reason.DATABASE_DOWN,
-                        "this city's %s has stayed a standby cluster, though it was told to become primary: giving up primacy"
+                        "this city's %s has stayed a standby cluster, though its promotion was ordered: releasing the primary role"
                                 .formatted(s.engineName())));
     }
 

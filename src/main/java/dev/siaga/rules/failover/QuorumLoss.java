@@ -17,7 +17,7 @@ final class QuorumLoss {
     static FailoverDecision unreachable(Quorum.Unreachable quorum) {
         return new Hold(
                 quorum.reason(),
-                "%s (%s): no city is promoted, and the permit of a primary ends"
+                "%s (%s): no city is promoted, and the permit of a primary expires"
                         .formatted(quorum.fault(), quorum.why()));
     }
 
@@ -32,7 +32,8 @@ final class QuorumLoss {
                         Reason.QUORUM_WIPED,
                         "the quorum was set back: it says that this city holds epoch %d, but epoch %d has been"
                                 .formatted(holder.get().epoch(), s.highestEpochReported(q)))
-                : new Hold(Reason.STALE_VIEW, "the permit is of a later epoch than the quorum's answer: looking again");
+                : new Hold(
+                        Reason.STALE_VIEW, "the permit is of a later epoch than the quorum's answer: reading it again");
     }
 
     static Optional<FailoverDecision> awaitAllCities(Reachable q) {
@@ -43,6 +44,6 @@ final class QuorumLoss {
     private static FailoverDecision afterRestore() {
         return new Hold(
                 Reason.QUORUM_WIPED,
-                "the quorum was set back to what it said before: waiting until every city has spoken since, for one may hold a later epoch");
+                "the quorum was restored to an earlier state: waiting for a new heartbeat from every city, because one may have a later epoch");
     }
 }

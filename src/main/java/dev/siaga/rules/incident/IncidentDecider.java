@@ -152,12 +152,12 @@ public final class IncidentDecider {
             return Optional.of(new Advance(
                     Phase.MITIGATED,
                     new Stamp(Stamp.SIAGA, Timers.notBeforeLastStep(c, since.get())),
-                    "the measurement is calm"));
+                    "the measurement has recovered"));
         }
         return Timers.settles(f, c)
                 .filter(at -> !now.isBefore(at))
                 .map(at -> new Advance(
-                        Phase.RESOLVED, new Stamp(Stamp.SIAGA, at), "calm for %s".formatted(Span.of(f.settle()))));
+                        Phase.RESOLVED, new Stamp(Stamp.SIAGA, at), "recovered for %s".formatted(Span.of(f.settle()))));
     }
 
     private static IncidentDecision timed(Facts f, Course c, Instant now) {

@@ -65,7 +65,8 @@ final class Timers {
             case RESPOND ->
                 new Escalate(
                         c.escalations() + 1,
-                        "nobody acknowledged within %s: the next contact is told".formatted(Span.of(times.respond())));
+                        "nobody acknowledged within %s: the next contact is notified"
+                                .formatted(Span.of(times.respond())));
             case RESOLVE -> overdue(c, "not resolved within %s".formatted(Span.of(times.resolve())));
             case UPDATE ->
                 new Remind(

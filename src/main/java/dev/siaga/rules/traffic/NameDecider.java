@@ -92,7 +92,8 @@ public final class NameDecider {
         }
         return records.stream().anyMatch(record -> record.targets().contains(name.host()))
                 ? new Missing(
-                        name.host(), "it would lead to itself: give the city another address, or the name another host")
+                        name.host(),
+                        "it would resolve to itself: give the city another address, or the name another host")
                 : new Leads(name.host(), records);
     }
 

@@ -35,10 +35,11 @@ public record Capacity(int peak, int headroomPercent) {
             when known > line() ->
                 new Finding(
                         Reason.ABOVE_LINE,
-                        "%.0f requests/s are above the line of %.0f: send users elsewhere or add instances"
+                        "%.0f requests/s exceed the capacity of %.0f: send users elsewhere or add instances"
                                 .formatted(known, line()));
             case Measured.Value(double known) ->
-                new Finding(Reason.BELOW_LINE, "%.0f requests/s are below the line of %.0f".formatted(known, line()));
+                new Finding(
+                        Reason.BELOW_LINE, "%.0f requests/s are within the capacity of %.0f".formatted(known, line()));
         };
     }
 

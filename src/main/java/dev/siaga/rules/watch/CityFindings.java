@@ -40,7 +40,7 @@ public record CityFindings(
     /** What makes the estate weaker while its writes are safe. */
     public List<String> degraded() {
         List<String> words = new ArrayList<>();
-        say(words, load, "its requests are above its line");
+        say(words, load, "its requests exceed its capacity");
         say(words, backup, "its backup is too old");
         say(words, reporting, "its reporting database is down");
         return words;

@@ -31,7 +31,7 @@ public record Lag(Duration age, boolean more) {
             Lag lag = seen.get();
             return new Finding(
                     Reason.BEYOND_RECOVERY_POINT,
-                    "what this city has is %s %d s old, beyond the recovery point of %d s"
+                    "this city's replication lag is %s %d s, more than the RPO of %d s"
                             .formatted(
                                     lag.more() ? "at least" : "up to",
                                     lag.age().toSeconds(),
@@ -45,7 +45,7 @@ public record Lag(Duration age, boolean more) {
         }
         return new Finding(
                 Reason.WITHIN_RECOVERY_POINT,
-                "what this city has is within the recovery point of %d s".formatted(recoveryPoint.toSeconds()));
+                "this city's replication lag is within the RPO of %d s".formatted(recoveryPoint.toSeconds()));
     }
 
     public static Finding primary() {

@@ -15,10 +15,10 @@ public record Link(int megabitsPerSecond) {
         return needed > megabitsPerSecond
                 ? new Finding(
                         Reason.OVER_BUDGET,
-                        "the log takes %.1f Mbit/s and the link has %d: standbys will fall behind"
+                        "the WAL takes %.1f Mbit/s and the link has %d: standbys will fall behind"
                                 .formatted(needed, megabitsPerSecond))
                 : new Finding(
                         Reason.WITHIN_BUDGET,
-                        "the log takes no more than the %d Mbit/s of the link".formatted(megabitsPerSecond));
+                        "the WAL takes no more than the %d Mbit/s of the link".formatted(megabitsPerSecond));
     }
 }

@@ -33,14 +33,14 @@ class DoctorTest extends ExaminedCity {
         return Stream.of(
                 mistake(
                         "maker",
-                        d -> d.owner = owner(Optional.of("it undoes each move: leave it out"), Optional.empty())),
+                        d -> d.owner = owner(Optional.of("it undoes each failover: leave it out"), Optional.empty())),
                 mistake("maker", d -> d.owner = owner(Optional.empty(), Optional.of("set this"))),
                 mistake("operator", d -> d.operator = Known.seen(new Facts.Operator(2, 0))),
                 mistake(
-                        "operator's rights",
+                        "operator's permissions",
                         d -> d.rights = Known.seen(rights(List.of("list nodes"), List.of(), false))),
                 mistake(
-                        "operator's rights",
+                        "operator's permissions",
                         d -> d.rights = Known.seen(rights(List.of(), List.of("delete pods"), false))),
                 mistake("fence", d -> d.guard = Known.seen(List.of(new Facts.GuardPart("it", State.MISSING)))),
                 mistake("fence", d -> d.guard = Known.seen(List.of(new Facts.GuardPart("it", State.EDITED)))),
@@ -173,7 +173,7 @@ class DoctorTest extends ExaminedCity {
 
         assertEquals(List.of(), with(examine(), Verdict.FAULT));
         assertEquals(
-                List.of("fence", "fence's soundness", "disruption budget"),
+                List.of("fence", "fencing", "disruption budget"),
                 with(examine(), Verdict.ADVICE).stream().map(Finding::check).toList());
     }
 
@@ -192,7 +192,7 @@ class DoctorTest extends ExaminedCity {
         conditions.put("Fenced", new Facts.Condition("False", "FenceUnsound", "paused"));
 
         assertEquals(
-                List.of("fence", "fence's soundness"),
+                List.of("fence", "fencing"),
                 with(examine(), Verdict.FAULT).stream().map(Finding::check).toList());
     }
 

@@ -67,12 +67,12 @@ class WaitingCommitsTest extends ExaminedCity {
     void an_address_that_does_not_answer_is_a_fault_only_where_commits_wait() {
         commits = commits("medan");
 
-        assertEquals(List.of("ways to other cities"), advised());
+        assertEquals(List.of("network to other cities"), advised());
 
         commitsWait = true;
 
         assertTrue(with(examine(), Verdict.FAULT).stream()
-                .anyMatch(fault -> fault.check().equals("ways to other cities")));
+                .anyMatch(fault -> fault.check().equals("network to other cities")));
     }
 
     private String cost() {

@@ -55,7 +55,7 @@ class FailoverIncidentsTest {
                 observation("bandung", move)
                         .orElseThrow()
                         .startsWith(
-                                "jakarta came back with 512 bytes of log that it alone had (acknowledged only if their commits did not wait for other cities); they"));
+                                "jakarta came back with 512 bytes of WAL that only it had (acknowledged only if their commits did not wait for other cities); they"));
     }
 
     @Test
@@ -79,7 +79,7 @@ class FailoverIncidentsTest {
     void an_old_primary_that_shows_only_the_segment_in_which_its_log_ended_is_told_so() {
         assertEquals(
                 Optional.of(
-                        "jakarta came back with log that it alone had, at least 1032 bytes and at most 16471640, for its members show only in which segment that ended; it was given up: what it committed after an unknown time until an unknown time, by its own clock"),
+                        "jakarta came back with WAL that only it had, at least 1032 bytes and at most 16471640, for its members show only in which segment that ended; it is lost: what it committed after an unknown time until an unknown time, by its own clock"),
                 observation(
                         "bandung",
                         returned(new Loss.Unknown(1032, OptionalLong.of(16_471_640L), Optional.empty()), null)));
@@ -93,7 +93,7 @@ class FailoverIncidentsTest {
 
         assertTrue(
                 told.startsWith(
-                        "jakarta came back, perhaps with log that it alone had, at most 16533856 bytes, for its members"),
+                        "jakarta came back, perhaps with WAL that only it had, at most 16533856 bytes, for its members"),
                 told);
     }
 
@@ -154,10 +154,10 @@ class FailoverIncidentsTest {
     void what_the_old_primary_brings_back_is_told_by_the_city_that_took_over_once_it_is_known() {
         assertEquals(
                 Optional.of(
-                        "jakarta came back with 4096 bytes of log that it alone had; they were given up: what it committed after 2026-11-20T11:59:58Z until 2026-11-20T12:00:00Z, by its own clock"),
+                        "jakarta came back with 4096 bytes of WAL that only it had; they are lost: what it committed after 2026-11-20T11:59:58Z until 2026-11-20T12:00:00Z, by its own clock"),
                 observation("bandung", returned(4096L, NOON)));
         assertEquals(
-                Optional.of("jakarta came back: its log holds nothing that the new primary lacks"),
+                Optional.of("jakarta came back: its WAL has nothing that the new primary lacks"),
                 observation("bandung", returned(0L, null)));
         assertEquals(Optional.empty(), observation("surabaya", returned(4096L, NOON)));
         assertEquals(Optional.empty(), observation("bandung", move("jakarta", "HolderLost", 17.0, unknown(0))));

@@ -149,7 +149,7 @@ class KubectlSiagaIT extends FaultScenario {
                         PATIENCE,
                         () -> status(next)
                                 .filter(status ->
-                                        status.lastDecision().message().contains("barred from primacy by hand"))
+                                        status.lastDecision().message().contains("fenced by hand"))
                                 .isPresent());
 
         succeeded(siaga("fence", old().name(), "--lift", "--context", old().name()));

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What docs/operations.md says of logical replication slots when the primary moves to another city. */
+/** What docs/replication.md says of logical replication slots when the primary moves to another city. */
 @Tag("slow")
 class LogicalSlotsIT extends FaultScenario {
     private static final String PERMANENT = "{\"slots\": {\"permanent\": %s}}";

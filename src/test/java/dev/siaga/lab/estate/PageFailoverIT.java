@@ -60,7 +60,7 @@ class PageFailoverIT extends FaultScenario {
 
             lab().cutOff(old().name());
             CompletableFuture<Instant> known = CompletableFuture.supplyAsync(() -> holderKnown(survivor));
-            browser.await(SOON, lost, "Not heard of");
+            browser.await(SOON, lost, "Sends no heartbeat");
             browser.picture("failover-during");
             String primary = known.thenApply(
                             _ -> running().policies().holder(survivor).orElseThrow())

@@ -68,7 +68,7 @@ class ReinstallIT extends FaultScenario {
         judge("paused-reinstalled", next, data);
     }
 
-    /** Follows the steps of docs/operations.md. */
+    /** Follows the steps of docs/disaster-recovery.md. */
     @Test
     @Order(4)
     @Fault("reinstalled-with-policy")

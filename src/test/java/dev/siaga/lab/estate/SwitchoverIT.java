@@ -59,7 +59,7 @@ class SwitchoverIT extends FaultScenario {
                         "the target to be missed",
                         PATIENCE,
                         () -> status(old()).orElseThrow().levelReasons().stream()
-                                .anyMatch(reason -> reason.contains(to + " is not heard of")));
+                                .anyMatch(reason -> reason.contains(to + " sends no heartbeat")));
         running().policies().askToMove(to, "patient");
 
         awaitDecision(List.of(old()), "SwitchoverWaits");

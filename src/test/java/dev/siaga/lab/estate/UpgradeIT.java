@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An estate under load is upgraded from an earlier release and goes back, as docs/operations.md says. */
+/** An estate under load is upgraded from an earlier release and goes back, as docs/upgrade.md says. */
 @Tag("slow")
 class UpgradeIT extends FaultScenario {
     private Duration longestOutage = Duration.ZERO;

@@ -114,7 +114,7 @@ class WatchedEstateIT {
         var fault = Instant.now();
         running().lab().cut(primary.name(), stale.name());
         seen(fresh).until(stale, "Replicating", "False", "BeyondRecoveryPoint");
-        awaitIncident(stale + " is too far behind the primary");
+        awaitIncident(stale + " has too much replication lag");
         running()
                 .until(
                         "readers of " + stale + " to be served by " + fresh,

@@ -201,12 +201,12 @@ class FailoverDeciderTest {
                         FailoverDecision.Promote.class,
                         Reason.EPOCH_WON),
                 arguments(
-                        "the permit has ended and a member still writes: wait",
+                        "the permit has expired and a member still writes: wait",
                         in(JAKARTA).permit(new Permit.Primary(1, NOW.minusSeconds(2))),
                         FailoverDecision.Hold.class,
                         Reason.FENCING),
                 arguments(
-                        "the permit has ended and nobody writes: give primacy back",
+                        "the permit has expired and nobody writes: give primacy back",
                         in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).observation(Given.readOnly()),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
@@ -508,12 +508,12 @@ class FailoverDeciderTest {
                         FailoverDecision.Hold.class,
                         Reason.SWITCHOVER_WAITS),
                 arguments(
-                        "the permit has ended and no member's Pod is left: they may run on",
+                        "the permit has expired and no member's Pod is left: they may run on",
                         in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).observation(Given.noMembers()),
                         FailoverDecision.Hold.class,
                         Reason.FENCING),
                 arguments(
-                        "the permit has ended and the kubelet says that every member is gone",
+                        "the permit has expired and the kubelet says that every member is gone",
                         in(JAKARTA).permit(ended(Fence.ADMISSION_LAG)).observation(Given.down(Duration.ofSeconds(8))),
                         FailoverDecision.Release.class,
                         Reason.PERMIT_ENDED),
@@ -541,7 +541,7 @@ class FailoverDeciderTest {
                         FailoverDecision.StepDown.class,
                         Reason.SWITCHING),
                 arguments(
-                        "the permit has ended since, and every member is still in recovery behind a standby configuration",
+                        "the permit has expired since, and every member is still in recovery behind a standby configuration",
                         in(JAKARTA)
                                 .handover(BANDUNG, JUST_NOW)
                                 .permit(closed(Fence.ADMISSION_LAG))
@@ -605,7 +605,7 @@ class FailoverDeciderTest {
                         FailoverDecision.Hold.class,
                         Reason.SWITCHING),
                 arguments(
-                        "the permit vanishes in the middle of a planned move: nothing is promoted while the city stands by for another",
+                        "the permit vanishes during a switchover: nothing is promoted while the city stands by for another",
                         in(JAKARTA).handover(BANDUNG, JUST_NOW).permit(new Permit.Absent()),
                         FailoverDecision.AbortSwitchover.class,
                         Reason.SWITCHOVER_CALLED_OFF),

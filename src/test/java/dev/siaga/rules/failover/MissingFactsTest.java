@@ -65,7 +65,7 @@ class MissingFactsTest {
         assertEquals(
                 new Hold(
                         Reason.ADOPTION_AWAITS_PRIMARY,
-                        "the estate is not guarded yet: waiting until one city runs a primary"),
+                        "Siaga doesn't manage the estate yet: waiting until one city runs a primary"),
                 given.decision());
     }
 

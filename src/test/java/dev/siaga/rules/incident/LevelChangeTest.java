@@ -35,7 +35,7 @@ class LevelChangeTest {
         assertEquals(Phase.DECLARED, lost.phase());
         assertEquals(Severity.SEV2, lost.severity());
         assertEquals(Phase.RESOLVED, back.phase());
-        assertEquals("From Siaga 2 to Normal, as jakarta sees it: bandung is not heard of", back.text());
+        assertEquals("From Siaga 2 to Normal, as jakarta sees it: bandung sends no heartbeat", back.text());
     }
 
     @Test
@@ -60,7 +60,7 @@ class LevelChangeTest {
                 level,
                 NOON.plusSeconds(60),
                 NOON,
-                List.of("bandung is not heard of"));
+                List.of("bandung sends no heartbeat"));
     }
 
     private static RoutingTable.Route route(Severity severity, String sink) {

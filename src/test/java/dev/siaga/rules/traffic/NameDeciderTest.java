@@ -134,7 +134,7 @@ class NameDeciderTest {
         Missing missing =
                 assertInstanceOf(Missing.class, from(doors, loop).city().getFirst());
 
-        assertTrue(missing.why().contains("lead to itself"), missing.why());
+        assertTrue(missing.why().contains("resolve to itself"), missing.why());
     }
 
     private static NameDecision from(Map<Door, List<Target>> doors, PublicName asked) {

@@ -27,7 +27,7 @@ class CountsTest {
             dc1 has won epoch 12                          | dc1 has won epoch 13
             dc1 is on timeline 2                          | dc1 is on timeline 3
             quorum.example.org:2379 answers               | quorum.example.org:2380 answers
-            it is not a living standby                    | it is barred from primacy
+            it is not a running standby                    | it is barred from primacy
             """)
     void anotherNameEpochOrTimelineDoes(String before, String now) {
         assertFalse(Counts.alike(before, now));

@@ -91,13 +91,13 @@ public final class Adoption {
                     Reason.ADOPTION_AWAITS_CITIES,
                     orphaned(s, q)
                             ? orphanedBy(q.epoch().orElseThrow())
-                            : "the estate is not guarded yet: waiting for the operators of " + missing);
+                            : "Siaga doesn't manage the estate yet: waiting for the operators of " + missing);
         }
         List<City> primaries = primaries(s, q);
         if (primaries.isEmpty()) {
             return new Hold(
                     Reason.ADOPTION_AWAITS_PRIMARY,
-                    "the estate is not guarded yet: waiting until one city runs a primary"
+                    "Siaga doesn't manage the estate yet: waiting until one city runs a primary"
                             + UnreachableMembers.cause(s.observation()));
         }
         if (primaries.size() > 1) {
@@ -122,7 +122,7 @@ public final class Adoption {
                 ? new AcquireEpoch(
                         epoch,
                         Reason.ADOPTED,
-                        "this city runs the estate's only primary: taking primacy under epoch " + epoch)
+                        "this city runs the estate's only primary: taking the primary role under epoch " + epoch)
                 : new Hold(Reason.YIELDING, primary + " runs the estate's primary and takes epoch " + epoch);
     }
 }

@@ -48,7 +48,7 @@ public final class CandidateRanking {
             return Optional.of(
                     city.systemIdentifier().isPresent()
                             ? "runs another database than the estate's"
-                            : "doesn't tell the estate's system identifier");
+                            : "doesn't report the estate's system identifier");
         }
         return inLineage(last, city) ? Optional.empty() : Optional.of(unproven(city, last));
     }
@@ -74,7 +74,7 @@ public final class CandidateRanking {
         return standby && follows && city.timeline() < last.timeline()
                 ? "still shows the earlier timeline %d: it can't take over until that changes"
                         .formatted(city.timeline())
-                : "has a log on timeline %d that is no part of the estate's".formatted(city.timeline());
+                : "has WAL on timeline %d that isn't in the estate's history".formatted(city.timeline());
     }
 
     /**
@@ -113,12 +113,13 @@ public final class CandidateRanking {
     public static Optional<String> beyondRecoveryPoint(Estate estate, EpochRecord last, Heartbeat candidate) {
         long bytes = last.position().aheadOf(candidate.position());
         if (candidate.position().compareTo(last.floor()) < 0) {
-            return Optional.of("is %d bytes behind, which is more than %d s of writes"
+            return Optional.of("has a replication lag of %d bytes, which is more than %d s of writes"
                     .formatted(bytes, estate.timing().recoveryPoint().toSeconds()));
         }
         return estate.recoveryPointBytes().stream()
                 .filter(most -> bytes > most)
-                .mapToObj(most -> "is %d bytes behind, more than the %d of rpoBytes".formatted(bytes, most))
+                .mapToObj(most ->
+                        "has a replication lag of %d bytes, more than the %d of rpoBytes".formatted(bytes, most))
                 .findFirst();
     }
 }

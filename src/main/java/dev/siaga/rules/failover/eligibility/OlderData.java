@@ -42,10 +42,12 @@ public final class OlderData {
     public static Optional<FailoverDecision> toStepDown(Snapshot s, EpochRecord last) {
         return s.starts()
                 .olderData()
-                .map(member -> new FailoverDecision.StepDown(
-                        last.epoch(),
-                        Reason.OLDER_DATA,
-                        member + " has less WAL than it had reported, as on a restored volume: giving up primacy"));
+                .map(
+                        member -> new FailoverDecision.StepDown(
+                                last.epoch(),
+                                Reason.OLDER_DATA,
+                                member
+                                        + " has less WAL than it had reported, as on a restored volume: releasing the primary role"));
     }
 
     /** Whether the last holder's city, which has stopped, has less than it reported or than another city received. */

@@ -53,7 +53,7 @@ public final class SystemIdMismatch {
                 ? Optional.of(new FailoverDecision.StepDown(
                         last.epoch(),
                         Reason.OTHER_DATABASE,
-                        "this city's %s has a new database in the place of the estate's: giving up primacy"
+                        "this city's %s has a new database in the place of the estate's: releasing the primary role"
                                 .formatted(s.engineName())))
                 : Optional.empty();
     }

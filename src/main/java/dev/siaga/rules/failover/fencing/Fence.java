@@ -44,7 +44,7 @@ public final class Fence {
                                 silent,
                                 harmlessFrom(ended, s.estate().timing()),
                                 Reason.SILENT_MEMBERS,
-                                "the permit has ended and " + silent
+                                "the permit has expired and " + silent
                                         + " don't answer: removing their Pods, for a frozen database would accept writes when it wakes"))
                 : Optional.empty();
     }
@@ -60,14 +60,14 @@ public final class Fence {
         return closed(ended, s.observation(), s.now(), s.estate().timing())
                 ? Optional.empty()
                 : Optional.of(new FailoverDecision.Hold(
-                        Reason.FENCING, "the permit has ended: waiting until every member is seen read-only"));
+                        Reason.FENCING, "the permit has expired: waiting until every member is seen read-only"));
     }
 
     public static FailoverDecision release(Quorum.Holder h) {
         return new FailoverDecision.Release(
                 h.epoch(),
                 Reason.PERMIT_ENDED,
-                "the permit has ended and no member accepts writes: giving primacy back");
+                "the permit has expired and no member accepts writes: releasing the primary role");
     }
 
     public static FailoverDecision await(EpochRecord last, Quorum.Reachable q) {

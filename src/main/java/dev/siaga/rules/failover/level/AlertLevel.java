@@ -42,27 +42,27 @@ public record AlertLevel(SiagaLevel level, List<String> reasons) {
         if (unguarded) {
             unguarded(s, q, one, two);
         } else if (q.holder().isEmpty()) {
-            one.add("no city holds primacy: nothing accepts writes");
+            one.add("no city has the primary role, so no database accepts writes");
         }
         for (City city : s.estate().cities()) {
             Heartbeat heartbeat = q.heartbeats().get(city);
             boolean holds = q.holds(city);
             if (heartbeat == null) {
-                two.add(city + " is not heard of");
+                two.add(city + " sends no heartbeat");
             } else if (holds
                     && q.epoch()
                             .filter(last -> SystemIdMismatch.substitutes(last, heartbeat))
                             .isPresent()) {
-                one.add(city + " holds primacy but runs another database than the estate's");
+                one.add(city + " has the primary role but runs another database than the estate's");
             } else if (holds && q.holderLacksPrimary()) {
-                one.add(city + " holds primacy but runs no primary");
+                one.add(city + " has the primary role but runs no primary");
             } else if (heartbeat.ineligibleReason().isPresent()) {
                 two.add(city + " can't be relied on: "
                         + heartbeat.ineligibleReason().get());
             } else if (!holds
                     && heartbeat.role() != Heartbeat.Role.STANDBY
                     && !(unguarded && heartbeat.role() == Heartbeat.Role.PRIMARY)) {
-                two.add(city + " does not stand by");
+                two.add(city + " is not a standby");
             } else if (holds && heartbeat.standing().servicesDown()) {
                 boolean closed = s.estate().onServicesDown() == Estate.OnServicesDown.READ_ONLY;
                 (closed ? one : two).add("all services of %s, the primary city, are down".formatted(city));
@@ -110,7 +110,7 @@ public record AlertLevel(SiagaLevel level, List<String> reasons) {
         } else if (Adoption.orphaned(s, q)) {
             one.add("no city is seen to run a primary of the estate's database");
         }
-        two.add("the estate is not guarded yet: no other city would take over");
+        two.add("Siaga doesn't manage the estate yet: no other city would take over");
     }
 
     /**
@@ -130,7 +130,7 @@ public record AlertLevel(SiagaLevel level, List<String> reasons) {
                 .filter(city -> q.heartbeats().get(city).position().compareTo(epoch.floor()) < 0)
                 .toList();
         if (!late.isEmpty() && late.size() == standbys.size()) {
-            two.add("no standby city is within the recovery point");
+            two.add("the replication lag of every standby city exceeds the RPO");
         } else {
             if (!standbys.isEmpty()
                     && CandidateRanking.rank(s.estate(), epoch, q.heartbeats().values()).stream()
@@ -140,7 +140,7 @@ public record AlertLevel(SiagaLevel level, List<String> reasons) {
             }
             late.stream()
                     .filter(city -> q.heartbeats().get(city).showsLog())
-                    .forEach(city -> three.add(city + " is further behind than the recovery point allows"));
+                    .forEach(city -> three.add(city + " has more replication lag than the RPO allows"));
         }
         standbys.stream()
                 .map(q.heartbeats()::get)

@@ -156,7 +156,7 @@ public record Discard(Kind kind, String id, List<String> members, Instant olderT
                 "rewind %s, which destroys the WAL that the primary lacks".formatted(whom);
             case DELETE_CLAIMS ->
                 "delete the Pods %s and %s"
-                        .formatted(whom, claims.isEmpty() ? "their data" : "the claims " + String.join(", ", claims));
+                        .formatted(whom, claims.isEmpty() ? "their data" : "the PVCs " + String.join(", ", claims));
             case REINITIALIZE -> "delete the data of " + whom;
         };
     }

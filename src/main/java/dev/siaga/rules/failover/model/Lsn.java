@@ -13,7 +13,7 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
 
     public Lsn {
         if (bytes < 0) {
-            throw new IllegalArgumentException("a log position can't be negative: " + bytes);
+            throw new IllegalArgumentException("a WAL position can't be negative: " + bytes);
         }
     }
 

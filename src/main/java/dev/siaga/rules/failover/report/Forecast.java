@@ -66,7 +66,7 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
                     Optional.empty(),
                     Duration.ZERO,
                     Reason.QUORUM_UNREACHABLE,
-                    "%d of %d %s would be heard of: without a majority of the quorum nobody writes and nobody is promoted"
+                    "%d of %d %s would be reachable: without a majority of the quorum nobody writes and nobody is promoted"
                             .formatted(
                                     votes,
                                     s.estate().votes(),
@@ -75,7 +75,7 @@ public record Forecast(City lost, Optional<City> successor, Duration within, Rea
         Optional<City> holder = q.holder().map(Quorum.Holder::city);
         if (holder.filter(h -> !h.equals(lost)).isPresent()) {
             String why = s.estate().cities().contains(lost)
-                    ? "a city that only stands by is missed by nobody who writes"
+                    ? "the loss of a standby city doesn't stop writes"
                     : "the cities are a majority without the witness";
             return withTooFewStandbys(
                     s,

@@ -39,7 +39,7 @@ public final class FencedPrimary {
             return new FailoverDecision.StopReceiving(
                     ended.epoch(),
                     Reason.FENCING,
-                    "the permit has ended: making this city a standby of nowhere, so that its old primary starts in recovery");
+                    "the permit has expired: making this city a standby without an upstream, so that its old primary starts in recovery");
         }
         return q.holder().isEmpty() ? chooseFurthest(s).orElse(decision) : decision;
     }

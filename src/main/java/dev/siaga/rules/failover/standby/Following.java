@@ -62,7 +62,8 @@ public final class Following {
                 ? Optional.empty()
                 : Optional.of(new Hold(
                         Reason.FENCING,
-                        s.engineName() + " is told to stand by: waiting until every member is seen in recovery"));
+                        s.engineName()
+                                + " is configured as a standby: waiting until every member is seen in recovery"));
     }
 
     public static FailoverDecision markStandby(Snapshot s, Holder h) {

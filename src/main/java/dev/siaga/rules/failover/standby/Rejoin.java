@@ -36,7 +36,7 @@ public final class Rejoin {
         if (!timelines(q).toldAfter(s.permit().lastKnown().epoch())) {
             return Optional.of(new FailoverDecision.Hold(
                     Reason.AWAITING_NEW_PRIMARY,
-                    "waiting until the new primary has said where its log left this city's"));
+                    "waiting until the new primary has reported where its timeline branched from this city's"));
         }
         return beingPromoted(s).or(() -> starting(s)).or(() -> membersMayReturn(s, q) ? unseen(s) : Optional.empty());
     }
@@ -53,7 +53,7 @@ public final class Rejoin {
                         m -> new FailoverDecision.Hold(
                                 Reason.FENCING,
                                 "waiting until " + m.name()
-                                        + " is removed: it is being promoted, and may begin a fork that can't be told once this city follows"));
+                                        + " is removed: it is being promoted, and may begin a timeline that can't be detected once this city follows"));
     }
 
     /**
@@ -70,7 +70,7 @@ public final class Rejoin {
                 .map(m -> new FailoverDecision.Hold(
                         Reason.AWAITING_LOCAL_MEMBERS,
                         "waiting for " + m.name()
-                                + ", which may have a fork that can't be told once this city follows"));
+                                + ", which may have diverged WAL that can't be detected once this city follows"));
     }
 
     static boolean membersMayReturn(Snapshot s, Quorum.Reachable q) {
@@ -146,13 +146,12 @@ public final class Rejoin {
     private static FailoverDecision discard(Snapshot s, Quorum.Reachable q, Quorum.Holder h, Permit.Primary ended) {
         if (!Fence.closed(ended, s.observation(), s.now(), s.estate().timing())) {
             return new FailoverDecision.Hold(
-                    Reason.FENCING,
-                    "this city's data is to be made anew: waiting until every member is seen read-only");
+                    Reason.FENCING, "this city must be cloned again: waiting until every member is seen read-only");
         }
         return mayBeBehind(s, q, h, ended)
                 .<FailoverDecision>map(city -> new FailoverDecision.Hold(
                         Reason.FORKED,
-                        "%s may still follow this city and have its fork: waiting until it has turned to %s"
+                        "%s may still follow this city and have its diverged WAL: waiting until it follows %s"
                                 .formatted(city, h.city())))
                 .orElseGet(() -> reclone(h, fromNowOn(s), divergence(s, q)));
     }
@@ -241,7 +240,7 @@ public final class Rejoin {
                 until,
                 divergence,
                 Reason.FORKED,
-                "this city's log has forked from that of %s, and can't be rewound: its members are made anew"
+                "this city's WAL has diverged from that of %s, and can't be rewound: Siaga deletes its members' PVCs and clones them again"
                         .formatted(h.city()));
     }
 

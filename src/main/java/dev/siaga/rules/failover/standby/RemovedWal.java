@@ -108,6 +108,7 @@ public final class RemovedWal {
                 until,
                 Optional.empty(),
                 Reason.WAL_REMOVED,
-                "this city needs WAL that %s doesn't keep any more: its members are made anew".formatted(h.city()));
+                "this city needs WAL that %s doesn't keep any more: Siaga deletes its members' PVCs and clones them again"
+                        .formatted(h.city()));
     }
 }

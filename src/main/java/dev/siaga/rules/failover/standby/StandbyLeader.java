@@ -27,7 +27,7 @@ public final class StandbyLeader {
                         .map(member -> new FailoverDecision.ChooseStandbyLeader(
                                 member.name(),
                                 Reason.FOLLOWING,
-                                s.engineName() + " has chosen nobody to lead this standby city: naming "
+                                s.engineName() + " has elected no standby leader in this city: choosing "
                                         + member.name()))
                 : Optional.empty();
     }

@@ -39,7 +39,7 @@ public final class StandbySlot {
                             h,
                             upstream.get(),
                             Optional.empty(),
-                            "a member that may not lead streams with this city's slot, and none that may runs: leaving the slot out until one leads"));
+                            "a member that can't become standby leader streams with this city's slot, and no other member runs: leaving the slot out until there is a standby leader"));
         }
         if (toCome && leads(s.observation())) {
             return Optional.of(follow(h, upstream.get(), s.slot(), "streaming with this city's slot again"));

@@ -100,18 +100,18 @@ public final class ServicesDown {
 
     private static String obstacles(Snapshot s, Quorum.Reachable q, EpochRecord record) {
         if (record.knows(id(record))) {
-            return "primacy was to move away once in this epoch, and doesn't again";
+            return "one switchover was already tried in this epoch";
         }
         if (Switchover.coolingDown(s, record)) {
-            return "primacy stays for the cool-down after the last move";
+            return "no switchover starts during the cool-down after the last change of primary";
         }
         return s.estate().nearest().stream()
                 .map(city -> serves(q, city)
                         ? SwitchoverPreconditions.of(s, q, record, city).orElse(city + " could take over")
                         : "no service is known to work in " + city)
                 .reduce((a, b) -> a + "; " + b)
-                .map(why -> "primacy can move nowhere: " + why)
-                .orElse("primacy can move nowhere: nearest names no city");
+                .map(why -> "no city can take over: " + why)
+                .orElse("no city can take over: nearest names no city");
     }
 
     private static String id(EpochRecord record) {

@@ -130,7 +130,7 @@ public final class Switchover {
                 Reason.SWITCHING, "switchover %s: waiting until every member is in recovery".formatted(move.id()));
         if (!turned(s, record)) {
             return seen.certainlyReadOnly() && s.complete()
-                    ? goesOn(record, move, "nobody has seen the primary stop after it was told to")
+                    ? goesOn(record, move, "nobody has seen the primary stop after its demotion was ordered")
                     : waits;
         }
         if (staysOnStandby(s, move)) {
@@ -150,7 +150,7 @@ public final class Switchover {
                 .map(_ -> new AbortSwitchover(
                         h.epoch(),
                         Reason.SWITCHOVER_CALLED_OFF,
-                        "the permit has vanished in the middle of a planned move: this city goes on as primary"));
+                        "the permit has vanished during a switchover: this city goes on as primary"));
     }
 
     public static Optional<FailoverDecision> finishAfterPermit(Snapshot s, Quorum.Reachable q, Permit.Primary permit) {
@@ -166,7 +166,7 @@ public final class Switchover {
 
     public static FailoverDecision handOver(Quorum.Holder h) {
         return new FailoverDecision.Release(
-                h.epoch(), Reason.SWITCHING, "this city stands by under its own epoch: handing primacy over");
+                h.epoch(), Reason.SWITCHING, "this city is a standby now: handing over the primary role");
     }
 
     /** Whether only the target of a switchover may win the next epoch. */
@@ -259,7 +259,7 @@ public final class Switchover {
         }
         City to = last.reservedFor().get();
         if (!to.equals(s.self())) {
-            return Optional.of(new Hold(Reason.YIELDING, to + " takes over by a planned move"));
+            return Optional.of(new Hold(Reason.YIELDING, to + " takes over by a switchover"));
         }
         return Optional.of(CandidateRanking.rank(
                         s.estate(), last, q.heartbeats().values())

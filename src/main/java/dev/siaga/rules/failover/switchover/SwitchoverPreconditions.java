@@ -23,10 +23,10 @@ final class SwitchoverPreconditions {
         }
         // Without it a move would skip its lead-in, and stop writes for much longer.
         if (s.observation().settings().isEmpty()) {
-            return Optional.of("no %s member of this city tells its configuration".formatted(s.engineName()));
+            return Optional.of("no %s member of this city reports its configuration".formatted(s.engineName()));
         }
         if (target == null || target.role() != Heartbeat.Role.STANDBY) {
-            return Optional.of(to + " is not a living standby");
+            return Optional.of(to + " is not a running standby");
         }
         if (CandidateRanking.rank(s.estate(), record, q.heartbeats().values()).stream()
                 .noneMatch(target::equals)) {
@@ -42,7 +42,7 @@ final class SwitchoverPreconditions {
                 .running(Member.Role.PRIMARY)
                 .filter(m -> m.timeline() > record.timeline())
                 .isPresent()) {
-            return Optional.of("the quorum hasn't been told of this city's new timeline yet");
+            return Optional.of("the quorum hasn't recorded this city's new timeline yet");
         }
         if (target.standing().crowded().isPresent()) {
             return Optional.of("one Node's failure would end all of %s's database: %s"

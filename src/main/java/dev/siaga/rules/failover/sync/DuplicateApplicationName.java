@@ -32,7 +32,7 @@ public final class DuplicateApplicationName {
                 : SyncStandbySelection.write(
                         record,
                         next,
-                        "two standbys have one name: a city that isn't heard of may be alone with a commit");
+                        "two standbys have one name: a city that sends no heartbeat may be the only one with a commit");
     }
 
     /** A city that is missing in the record is left out: it proves nothing as it is. */

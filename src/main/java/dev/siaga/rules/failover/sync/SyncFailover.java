@@ -80,7 +80,7 @@ public final class SyncFailover {
                     "waiting until no member of this city accepts writes: only then it knows what it has"));
         }
         if (!own && Fence.said(q, last)) {
-            return Optional.of(hold(last, "it has stopped: looking at what has arrived from it"));
+            return Optional.of(hold(last, "it has stopped: checking which WAL has arrived from it"));
         }
         // An old primary's city that hasn't turned to the holder yet has nothing from it, and can't tell who has.
         if (stopped && !own && (!s.observation().standsBy() || IncompleteSyncQuorum.goesOnWithout(s, q, last))) {
@@ -92,7 +92,7 @@ public final class SyncFailover {
     /** The quorum may have lost its leader together with the holder. A city that has begun to let go of the holder doesn't turn back to it for that. */
     private static Optional<FailoverDecision> beforeAllAreHeardOf(Snapshot s, Reachable q, EpochRecord last) {
         if (s.streams().stoppedReceiver().isPresent()) {
-            return Optional.of(hold(last, "waiting until every other city is heard of again"));
+            return Optional.of(hold(last, "waiting for a new heartbeat from every other city"));
         }
         return s.observation().receivesNothing() ? stopReceiving(s, q, last) : Optional.empty();
     }
@@ -134,7 +134,8 @@ public final class SyncFailover {
                                             last.epoch(),
                                             last.syncStandbys().suspect(),
                                             Reason.HOLDER_SUSPECTED,
-                                            "%s isn't heard of: asking every city what it has".formatted(last.city()))
+                                            "%s sends no heartbeat: asking every city for its WAL position"
+                                                    .formatted(last.city()))
                                     : hold(last, "its database can't be reached"));
         }
         SyncQuorum told = SyncQuorum.of(s, q, last);
@@ -169,8 +170,7 @@ public final class SyncFailover {
         List<City> awaited = IncompleteSyncQuorum.unanswered(s, q, told);
         if (told.certain() && (awaited.isEmpty() || !Abstention.letsOthersSpeak(s, q, last))) {
             if (told.best().isPresent() && told.successor().isEmpty()) {
-                return untilFenced(
-                        q, last, "no city has reached the recovery point, so the failover waits for the fence");
+                return untilFenced(q, last, "no city is within the RPO, so the failover waits for the fence");
             }
             return s.estate().alwaysWaitForFence() && !stopped
                     ? untilFenced(q, last, "the policy has every failover wait for the fence")

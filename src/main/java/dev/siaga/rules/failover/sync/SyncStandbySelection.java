@@ -66,7 +66,7 @@ public final class SyncStandbySelection {
                     record,
                     now.forgotten(),
                     now.waits()
-                            ? "a failover doesn't count on other cities' receipts any more"
+                            ? "a failover no longer relies on synchronous replication"
                             : "any member may be primary here");
         }
         if (keepsWaiting(s, awaited)) {
@@ -147,7 +147,7 @@ public final class SyncStandbySelection {
     private static Optional<FailoverDecision> released(Observation.SyncStandbyNames awaited) {
         return awaited.ours()
                 ? Optional.of(new SetSyncStandbyNames(
-                        Optional.empty(), Reason.COMMITS_AWAITED, "commits wait for no other city any more"))
+                        Optional.empty(), Reason.COMMITS_AWAITED, "replication is asynchronous again"))
                 : Optional.empty();
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The primary, Jakarta, is at 1000; a recovery point ago it was at 900. */
 class AlertLevelTest {
-    private static final String UNGUARDED = "the estate is not guarded yet: no other city would take over";
+    private static final String UNGUARDED = "Siaga doesn't manage the estate yet: no other city would take over";
 
     private final Given estate = Given.in(JAKARTA);
 
@@ -53,7 +53,7 @@ class AlertLevelTest {
         estate.heartbeat(Given.heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 899));
 
         assertEquals(
-                new AlertLevel(SiagaLevel.SIAGA_3, List.of("bandung is further behind than the recovery point allows")),
+                new AlertLevel(SiagaLevel.SIAGA_3, List.of("bandung has more replication lag than the RPO allows")),
                 readiness());
     }
 
@@ -63,7 +63,8 @@ class AlertLevelTest {
                 .heartbeat(Given.heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 899));
 
         assertEquals(
-                new AlertLevel(SiagaLevel.SIAGA_2, List.of("no standby city is within the recovery point")),
+                new AlertLevel(
+                        SiagaLevel.SIAGA_2, List.of("the replication lag of every standby city exceeds the RPO")),
                 readiness());
     }
 
@@ -72,7 +73,7 @@ class AlertLevelTest {
         estate.heartbeat(Given.heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 899)).without(SURABAYA);
 
         assertEquals(
-                List.of("surabaya is not heard of", "no standby city is within the recovery point"),
+                List.of("surabaya sends no heartbeat", "the replication lag of every standby city exceeds the RPO"),
                 readiness().reasons());
     }
 
@@ -106,7 +107,7 @@ class AlertLevelTest {
                 1,
                 Optional.empty()));
 
-        assertEquals(new AlertLevel(SiagaLevel.SIAGA_2, List.of("bandung does not stand by")), readiness());
+        assertEquals(new AlertLevel(SiagaLevel.SIAGA_2, List.of("bandung is not a standby")), readiness());
     }
 
     @ParameterizedTest
@@ -143,7 +144,8 @@ class AlertLevelTest {
 
         assertEquals(
                 new AlertLevel(
-                        SiagaLevel.SIAGA_3, List.of("bandung has a log on timeline 1 that is no part of the estate's")),
+                        SiagaLevel.SIAGA_3,
+                        List.of("bandung has WAL on timeline 1 that isn't in the estate's history")),
                 readiness());
 
         estate.heartbeat(Given.heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 1001));
@@ -166,7 +168,7 @@ class AlertLevelTest {
 
         assertEquals(SiagaLevel.SIAGA_1, readiness().level());
         assertEquals(
-                "no city holds primacy: nothing accepts writes",
+                "no city has the primary role, so no database accepts writes",
                 readiness().reasons().getFirst());
     }
 
@@ -181,7 +183,7 @@ class AlertLevelTest {
     void beforeTheAdoptionACityWithoutAnOperatorMayBeTheOneThatWrites() {
         estate.neverAdopted().without(JAKARTA);
 
-        assertEquals(new AlertLevel(SiagaLevel.SIAGA_2, List.of(UNGUARDED, "jakarta is not heard of")), readiness());
+        assertEquals(new AlertLevel(SiagaLevel.SIAGA_2, List.of(UNGUARDED, "jakarta sends no heartbeat")), readiness());
     }
 
     @Test

@@ -52,8 +52,8 @@ class DebouncedAlertLevelTest {
 
     @Test
     void a_reason_that_has_ended_says_so_while_its_level_is_still_told() {
-        var noPrimary = "bandung holds primacy but runs no primary";
-        var silent = "jakarta is not heard of";
+        var noPrimary = "bandung has the primary role but runs no primary";
+        var silent = "jakarta sends no heartbeat";
         var ended = "a moment ago: ";
         at(5, new AlertLevel(SIAGA_1, List.of(noPrimary, silent)));
 

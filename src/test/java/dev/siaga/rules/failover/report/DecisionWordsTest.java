@@ -42,11 +42,11 @@ class DecisionWordsTest {
     @Test
     void a_city_that_cannot_be_observed_says_why() {
         Snapshot blind = Given.in(Given.JAKARTA)
-                .observation(new Observation.Missing("not looked yet"))
+                .observation(new Observation.Missing("not polled yet"))
                 .snapshot();
 
         assertEquals(
-                "this city's Patroni can't be observed: not looked yet",
+                "this city's Patroni can't be observed: not polled yet",
                 FailoverDecider.decide(blind).message());
     }
 

@@ -109,7 +109,7 @@ class RemovedWalTest {
                 until,
                 Optional.empty(),
                 Reason.WAL_REMOVED,
-                "this city needs WAL that jakarta doesn't keep any more: its members are made anew");
+                "this city needs WAL that jakarta doesn't keep any more: Siaga deletes its members' PVCs and clones them again");
 
         assertEquals(anew, decision(Given.in(BANDUNG), due(LEADER)));
         assertEquals(anew, decision(Given.in(BANDUNG).permit(new Permit.Recloning(1, until)), due(LEADER)));

@@ -246,7 +246,7 @@ class SyncFailoverTest {
             assertEquals(
                     new Hold(
                             Reason.HOLDER_SUSPECTED,
-                            "jakarta is suspected: it has stopped: looking at what has arrived from it"),
+                            "jakarta is suspected: it has stopped: checking which WAL has arrived from it"),
                     decision(given, Streams.UNKNOWN));
             assertInstanceOf(ReportFinalLsn.class, decision(given.vacantFor(Duration.ofSeconds(1)), Streams.UNKNOWN));
         }
