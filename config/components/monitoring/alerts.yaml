@@ -173,7 +173,7 @@ spec:
           expr: changes(siaga_epoch[15m]) > 0
           labels: {severity: info}
           annotations:
-            summary: {{ $labels.namespace }}/{{ $labels.policy }} had a failover or a switchover
+            summary: The estate {{ $labels.namespace }}/{{ $labels.policy }} had a failover or a switchover
             description: status.history of the FailoverPolicy says from where, to where, why, how long it took and what was lost.
             runbook_url: https://placeholder.example.org/siaga/blob/main/docs/runbooks.md#siagaprimarymoved
         - alert: SiagaLevelOne

@@ -56,7 +56,7 @@ class DocumentsTest {
                 Page.of(Path.of("README.md"), "[one](docs/nowhere.md) [two](docs/protocol.md#nothing) `make nothing`");
         assertTrue(trouble(page, "docs/nowhere.md").isPresent());
         assertTrue(trouble(page, "docs/protocol.md#nothing").isPresent());
-        assertFalse(trouble(page, "docs/protocol.md#what-always-holds").isPresent());
+        assertFalse(trouble(page, "docs/protocol.md#the-election").isPresent());
         assertEquals(List.of("nothing"), targets(page).toList());
     }
 

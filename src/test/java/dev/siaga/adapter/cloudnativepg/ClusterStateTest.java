@@ -98,7 +98,7 @@ class ClusterStateTest {
             source: db-bandung      | source: db-bandung, minApplyDelay: 1h                       | remove spec.replica.minApplyDelay
             {name: db-jakarta}      | {name: db-jakarta, annotations: {cnpg.io/hibernation: 'on'}} | is hibernated
             {name: db-jakarta}      | {name: other}                                               | add one named other
-            {name: nowhere,         | {name: nowhere, plugin: {},                                 | leads nowhere
+            {name: nowhere,         | {name: nowhere, plugin: {},                                 | with an unreachable address
             host: 10.0.0.1          | host: 10.0.0.2                                              | add one with host 10.0.0.1 and port 5432
             host: 10.0.0.1          | host: 10.0.0.1, application_name: x                         | remove that parameter
             """)

@@ -12,7 +12,7 @@ class GuardChecksTest extends ExaminedCity {
     @ParameterizedTest
     @CsvSource({
         "false, false, '', doesn't run guard-rewind.sh",
-        "true, false, db-0, db-0: no guards",
+        "true, false, db-0, db-0: no guard scripts",
         "true, true, '', other programs"
     })
     void guards_that_are_missing_or_outdated_get_advice(

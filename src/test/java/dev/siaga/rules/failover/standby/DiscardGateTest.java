@@ -182,7 +182,7 @@ class DiscardGateTest {
         AwaitDiscard waiting = waiting(Act.CLAIMS_OF_FORK, seen(Act.CLAIMS_OF_FORK.given(), Mode.KEEP, found));
 
         assertEquals(
-                "Siaga would delete the Pods a, b and the claims data-a, data-b (why). No copy can be made: no room. To approve it, run kubectl siaga discard --approve "
+                "Siaga would delete the Pods a, b and the PVCs data-a, data-b (why). No copy can be made: no room. To approve it, run kubectl siaga discard --approve "
                         + waiting.discard().id(),
                 waiting.message());
     }
