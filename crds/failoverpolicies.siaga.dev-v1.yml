@@ -301,7 +301,7 @@ spec:
                   minAvailable:
                     default: 1
                     description: "How many members of a city a drain or an eviction\
-                      \ must leave at work. Siaga keeps a PodDisruptionBudget that\
+                      \ must leave running. Siaga keeps a PodDisruptionBudget that\
                       \ says so, unless the members have one already."
                     maximum: 15.0
                     minimum: 1.0
@@ -442,8 +442,8 @@ spec:
               servicesBackAfter:
                 default: "1m"
                 description: "How long a better instance must have worked without\
-                  \ a break before users go back to it, so that one that comes and\
-                  \ goes doesn't take them along."
+                  \ a break before users go back to it, so that an unstable instance\
+                  \ doesn't get them."
                 maxLength: 16
                 minLength: 2
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
@@ -579,26 +579,25 @@ spec:
             properties:
               conditions:
                 description: "Ready: the estate has one writing primary and streaming\
-                  \ standbys. Valid: the spec and its CityClusters can be worked with.\
-                  \ QuorumReachable. QuorumSpread: no one city has so many members\
-                  \ of the quorum that its loss takes the majority, and the witness\
-                  \ answers. QuorumSound: the quorum's members answer, have space,\
-                  \ raise no alarm and are new enough, and nothing there is too long\
-                  \ to be Siaga's. Fenced: fencing works in this city, so it is True\
-                  \ on a healthy primary too. ShardAssigned, if shards are used: the\
-                  \ shard that the namespace's label names runs the estate. FreezeCovered:\
-                  \ members of this city that freeze are ended before another may\
-                  \ be promoted, even when the operator is dead. PromotionCovered:\
-                  \ so are promotions that are under way when this city loses the\
-                  \ primary role. WritesOpen: nothing in Patroni's configuration closes\
-                  \ writes here. Synchronous, while spec.replication asks for that:\
-                  \ PostgreSQL is seen to make commits wait, so no failover loses\
-                  \ an acknowledged write. DnsHealthy, if the quorum or a city has\
-                  \ a host name: DNS answers for it. DiscardPending, while a rewind\
-                  \ or a deletion of data waits. NamesPublished, while spec.publicNames\
-                  \ asks for any: what this city is to publish stands in its DNSEndpoints.\
-                  \ Applied, from the first refusal on: the API server takes all that\
-                  \ Siaga does for the policy."
+                  \ standbys. Valid: the spec and its CityClusters are valid. QuorumReachable.\
+                  \ QuorumSpread: no one city has so many members of the quorum that\
+                  \ its loss takes the majority, and the witness answers. QuorumSound:\
+                  \ the quorum's members answer, have space, raise no alarm and are\
+                  \ new enough, and nothing there is too long to be Siaga's. Fenced:\
+                  \ fencing works in this city, so it is True on a healthy primary\
+                  \ too. ShardAssigned, if shards are used: the shard that the namespace's\
+                  \ label names runs the estate. FreezeCovered: members of this city\
+                  \ that freeze are ended before another may be promoted, even when\
+                  \ the operator is dead. PromotionCovered: so are promotions that\
+                  \ are under way when this city loses the primary role. WritesOpen:\
+                  \ nothing in Patroni's configuration closes writes here. Synchronous,\
+                  \ while spec.replication asks for that: PostgreSQL is seen to make\
+                  \ commits wait, so no failover loses an acknowledged write. DnsHealthy,\
+                  \ if the quorum or a city has a host name: DNS answers for it. DiscardPending,\
+                  \ while a rewind or a deletion of data waits. NamesPublished, while\
+                  \ spec.publicNames asks for any: what this city is to publish is\
+                  \ in its DNSEndpoints. Applied, from the first refusal on: the API\
+                  \ server takes all that Siaga does for the policy."
                 items:
                   properties:
                     lastTransitionTime:
@@ -859,7 +858,7 @@ spec:
                 type: "string"
               levelHistory:
                 description: "The last ten levels as this city saw them, newest first.\
-                  \ Normal stands there too: it is when all was well again."
+                  \ Normal is listed too, and shows when the estate recovered."
                 items:
                   properties:
                     level:

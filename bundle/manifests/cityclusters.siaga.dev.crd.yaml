@@ -726,15 +726,15 @@ spec:
                 type: "object"
                 x-kubernetes-validations:
                 - message: "publicAddresses holds IP addresses or one single host\
-                    \ name: a name that stands for another can have no second target"
+                    \ name: a CNAME record can have no second target"
                   rule: "!has(self.primary) || self.primary.size() == 1 || self.primary.all(a,\
                     \ a.contains(':') || a.matches('^[0-9.]+$'))"
                 - message: "publicAddresses holds IP addresses or one single host\
-                    \ name: a name that stands for another can have no second target"
+                    \ name: a CNAME record can have no second target"
                   rule: "!has(self.readers) || self.readers.size() == 1 || self.readers.all(a,\
                     \ a.contains(':') || a.matches('^[0-9.]+$'))"
                 - message: "publicAddresses holds IP addresses or one single host\
-                    \ name: a name that stands for another can have no second target"
+                    \ name: a CNAME record can have no second target"
                   rule: "!has(self.gateway) || self.gateway.size() == 1 || self.gateway.all(a,\
                     \ a.contains(':') || a.matches('^[0-9.]+$'))"
               reporting:
@@ -1062,7 +1062,7 @@ spec:
                   \ for the operator's own city: ServicesPlaced: the main and the\
                   \ backup instances of each service are on as many Nodes as there\
                   \ are for them. Budgeted: which PodDisruptionBudgets keep enough\
-                  \ of them at work. ServicesScaled, where a service has scale: there\
+                  \ of them running. ServicesScaled, where a service has scale: there\
                   \ are as many replicas as the users who come need."
                 items:
                   properties:

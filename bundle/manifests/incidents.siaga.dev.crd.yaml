@@ -169,7 +169,7 @@ spec:
                         pattern: "^SEV[1-4]$"
                         type: "string"
                       state:
-                        description: "How it stands, such as ongoing."
+                        description: "Its current state, such as ongoing."
                         maxLength: 63
                         minLength: 1
                         type: "string"
@@ -293,7 +293,7 @@ spec:
                 description: "What was learned after it was declared, such as the\
                   \ bytes that a lost primary held when it came back; oldest first.\
                   \ Written by Siaga onto the timeline, also after the resolution.\
-                  \ No stakeholder update: those stand in updates."
+                  \ No stakeholder update: those are in updates."
                 items:
                   properties:
                     at:
@@ -806,7 +806,7 @@ spec:
                 description: "The spec's severity as last seen."
                 type: "string"
               observationsTold:
-                description: "How many of spec.observations stand on the timeline."
+                description: "How many of spec.observations are on the timeline."
                 type: "integer"
               observedGeneration:
                 description: "The generation of the spec that this status describes."
@@ -882,7 +882,7 @@ spec:
                       description: "By whom."
                       type: "string"
                     kind:
-                      description: "Why it stands here: one word, the reason of its\
+                      description: "Why it is listed: one word, the reason of its\
                         \ Event."
                       type: "string"
                     number:

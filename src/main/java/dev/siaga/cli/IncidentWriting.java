@@ -27,7 +27,7 @@ final class IncidentWriting {
                 names = "--state",
                 required = true,
                 paramLabel = "WORD",
-                description = "How it stands, such as ongoing.")
+                description = "Its current state, such as ongoing.")
         private String state;
 
         @Option(names = "--summary", required = true, paramLabel = "TEXT", description = "What users notice.")

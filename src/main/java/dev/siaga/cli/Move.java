@@ -72,8 +72,9 @@ record Move(String policy, String to, String id) {
             }
             pause();
         }
-        throw new Problem("%s is not primary after %d s; the request %s stands until it is honoured or called off: %s"
-                .formatted(to, patience.toSeconds(), id, told));
+        throw new Problem(
+                "%s is not primary after %d s; the request %s remains until it is carried out or cancelled: %s"
+                        .formatted(to, patience.toSeconds(), id, told));
     }
 
     static void pause() {
@@ -81,7 +82,7 @@ record Move(String policy, String to, String id) {
             Thread.sleep(LOOK_EVERY);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted; what was asked for stands");
+            throw new Problem("interrupted; the request remains");
         }
     }
 }

@@ -41,7 +41,7 @@ import org.jboss.logging.Logger;
 class GroupKeeper {
     private static final Logger LOG = Logger.getLogger(GroupKeeper.class);
     private static final Optional<String> UNBUDGETED = Optional.of(
-            "its PodDisruptionBudget, which would keep the others at work, isn't known yet or can't be written");
+            "its PodDisruptionBudget, which would keep the others running, isn't known yet or can't be written");
 
     private final AtOnce api;
     private final DisruptionBudgets budgets;

@@ -173,7 +173,7 @@ final class PolicyStatusFactory {
                         ready
                                 ? "one city is primary and the others are standbys"
                                 : String.join("; ", readiness.reasons())),
-                conditions.of("Valid", true, "Valid", "the policy and its CityClusters can be worked with"),
+                conditions.of("Valid", true, "Valid", "the policy and its CityClusters are valid"),
                 quorumReachable(conditions, s.quorum()),
                 members.told(conditions),
                 conditions.of(

@@ -36,7 +36,7 @@ public record NamesStanding(boolean published, String reason, String message, Li
                 : new NamesStanding(
                         false,
                         "Withdrawn",
-                        "the policy can't be worked with, so this city can't stay primary: it publishes no name of the estate",
+                        "the policy is invalid, so this city can't stay primary: it publishes no name of the estate",
                         left);
     }
 

@@ -115,7 +115,7 @@ public enum Maker {
     /** Where a setting is to be changed, to follow "set it" or "lower it"; empty where that is Patroni itself. */
     public String place(String setting) {
         return moves == Moves.BY_RESOURCE
-                ? " in %s (ttl is leaderLeaseDurationSeconds there, loop_wait is syncPeriodSeconds, and all else stands in dynamicConfiguration)"
+                ? " in %s (ttl is leaderLeaseDurationSeconds there, loop_wait is syncPeriodSeconds, and everything else is in dynamicConfiguration)"
                         .formatted(section.replace(".dynamicConfiguration", ""))
                 : keeps(setting) ? " in " + section : "";
     }

@@ -66,7 +66,7 @@ public final class WrittenYaml {
             throw new MalformedAnswer(trouble(name, text, e));
         } catch (ReaderException e) {
             int at = text.indexOf(e.getCodePoint());
-            throw new MalformedAnswer("%s, line %d: the character U+%04X can't stand in YAML: remove it"
+            throw new MalformedAnswer("%s, line %d: the character U+%04X isn't allowed in YAML: remove it"
                     .formatted(name, line(text, at), e.getCodePoint()));
         } catch (YamlEngineException e) {
             throw new MalformedAnswer("%s isn't YAML: %s".formatted(name, e.getMessage()));

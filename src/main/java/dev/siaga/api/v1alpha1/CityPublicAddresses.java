@@ -42,5 +42,5 @@ public record CityPublicAddresses(
 
     static final String ADDRESS = "^(" + IPV4 + "|[0-9A-Fa-f]*:[0-9A-Fa-f:]*(:[0-9.]+)?|" + HOST + ")$";
     static final String ONE_HOST =
-            "publicAddresses holds IP addresses or one single host name: a name that stands for another can have no second target";
+            "publicAddresses holds IP addresses or one single host name: a CNAME record can have no second target";
 }

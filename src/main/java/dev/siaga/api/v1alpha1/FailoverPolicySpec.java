@@ -167,7 +167,7 @@ public record FailoverPolicySpec(
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "How long a better instance must have worked without a break before users go back to it, so that one that comes and goes doesn't take them along.")
+                "How long a better instance must have worked without a break before users go back to it, so that an unstable instance doesn't get them.")
         String servicesBackAfter,
 
         @Default("ReadOnly")
@@ -292,7 +292,7 @@ public record FailoverPolicySpec(
             @Min(1)
             @Max(15)
             @JsonPropertyDescription(
-                    "How many members of a city a drain or an eviction must leave at work. Siaga keeps a PodDisruptionBudget that says so, unless the members have one already.")
+                    "How many members of a city a drain or an eviction must leave running. Siaga keeps a PodDisruptionBudget that says so, unless the members have one already.")
             Integer minAvailable,
 
             @Default("Evict")

@@ -41,7 +41,7 @@ public record FailoverPolicyStatus(
         String levelSince,
 
         @JsonPropertyDescription(
-                "The last ten levels as this city saw them, newest first. Normal stands there too: it is when all was well again.")
+                "The last ten levels as this city saw them, newest first. Normal is listed too, and shows when the estate recovered.")
         @Size(max = 10)
         List<LevelEntry> levelHistory,
 
@@ -75,7 +75,7 @@ public record FailoverPolicyStatus(
         List<KeptCopy> copies,
 
         @JsonPropertyDescription(
-                "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters can be worked with. QuorumReachable. QuorumSpread: no one city has so many members of the quorum that its loss takes the majority, and the witness answers. QuorumSound: the quorum's members answer, have space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: fencing works in this city, so it is True on a healthy primary too. ShardAssigned, if shards are used: the shard that the namespace's label names runs the estate. FreezeCovered: members of this city that freeze are ended before another may be promoted, even when the operator is dead. PromotionCovered: so are promotions that are under way when this city loses the primary role. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. DiscardPending, while a rewind or a deletion of data waits. NamesPublished, while spec.publicNames asks for any: what this city is to publish stands in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
+                "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters are valid. QuorumReachable. QuorumSpread: no one city has so many members of the quorum that its loss takes the majority, and the witness answers. QuorumSound: the quorum's members answer, have space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: fencing works in this city, so it is True on a healthy primary too. ShardAssigned, if shards are used: the shard that the namespace's label names runs the estate. FreezeCovered: members of this city that freeze are ended before another may be promoted, even when the operator is dead. PromotionCovered: so are promotions that are under way when this city loses the primary role. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. DiscardPending, while a rewind or a deletion of data waits. NamesPublished, while spec.publicNames asks for any: what this city is to publish is in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
         List<Condition> conditions) {
 
     /** For whom commits wait. */

@@ -33,7 +33,7 @@ public record IncidentCanReport(
             @Required @Size(min = 1, max = 63) @JsonPropertyDescription("What kind of trouble, such as Errors.")
             String type,
 
-            @Required @Size(min = 1, max = 63) @JsonPropertyDescription("How it stands, such as ongoing.")
+            @Required @Size(min = 1, max = 63) @JsonPropertyDescription("Its current state, such as ongoing.")
             String state,
 
             @Required

@@ -181,7 +181,7 @@ public record IncidentSpec(
 
         @Size(max = 50)
         @JsonPropertyDescription(
-                "What was learned after it was declared, such as the bytes that a lost primary held when it came back; oldest first. Written by Siaga onto the timeline, also after the resolution. No stakeholder update: those stand in updates.")
+                "What was learned after it was declared, such as the bytes that a lost primary held when it came back; oldest first. Written by Siaga onto the timeline, also after the resolution. No stakeholder update: those are in updates.")
         List<IncidentDeed> observations) {
 
     /** What it touches, by name. */

@@ -41,7 +41,7 @@ public record IncidentStatus(
         @JsonPropertyDescription("How many of spec.updates were sent.")
         Integer updatesTold,
 
-        @JsonPropertyDescription("How many of spec.observations stand on the timeline.")
+        @JsonPropertyDescription("How many of spec.observations are on the timeline.")
         Integer observationsTold,
 
         @JsonPropertyDescription("The time of the CAN report that was sent last (RFC 3339).")
@@ -130,7 +130,7 @@ public record IncidentStatus(
             @JsonPropertyDescription("When (RFC 3339).") String at,
             @JsonPropertyDescription("By whom.") String by,
 
-            @JsonPropertyDescription("Why it stands here: one word, the reason of its Event.")
+            @JsonPropertyDescription("Why it is listed: one word, the reason of its Event.")
             String kind,
 
             @JsonPropertyDescription("What happened, in words.")

@@ -48,7 +48,7 @@ public final class Doctor {
                                 .toList(),
                         facts.unlabelled().judged("Secrets' purposes", SecretChecks::purposes),
                         systems(facts.systems()),
-                        facts.succession().judged("succession", Doctor::succession),
+                        facts.succession().judged("failover", Doctor::succession),
                         facts.renewal().judged("quorum's latency", renewal -> renewal(renewal, facts)),
                         WayChecks.placeholders(facts.placeholders()),
                         facts.ofTwoCities().map(Doctor::twoCities).stream().toList(),
@@ -115,7 +115,7 @@ public final class Doctor {
                 .map(Doctor::weak)
                 .toList();
         return findings.isEmpty()
-                ? List.of(Finding.good("fence", "the API server holds the database to the permit"))
+                ? List.of(Finding.good("fence", "the admission policy enforces the permit"))
                 : findings;
     }
 
@@ -142,7 +142,7 @@ public final class Doctor {
     private static Finding awaited(String check) {
         return Finding.advice(
                 check,
-                "the API server holds the database to no permit yet: a dry run adopts no estate",
+                "the admission policy enforces no permit yet: a dry run adopts no estate",
                 "remove dryRun from the policy in every city once there is no fault");
     }
 
@@ -221,7 +221,9 @@ public final class Doctor {
                     "nothing keeps %s from a Node that has another member".formatted(some(loose)),
                     apart));
         }
-        return findings.isEmpty() ? List.of(Finding.good("placement", "each member has a place of its own")) : findings;
+        return findings.isEmpty()
+                ? List.of(Finding.good("placement", "the members are spread as the policy asks"))
+                : findings;
     }
 
     private static List<Finding> systems(Map<String, String> systems) {
@@ -252,18 +254,18 @@ public final class Doctor {
         if (!succession.timelineTold()) {
             return List.of(
                     Finding.fault(
-                            "succession",
+                            "failover",
                             "Patroni doesn't report this city's timeline, so the city is never promoted",
                             "let the replication user connect to PostgreSQL from the same Pod: a line of pg_hba for replication from 127.0.0.1/32"));
         }
         return List.of(succession
                 .nobody()
                 .map(why -> Finding.fault(
-                        "succession",
+                        "failover",
                         "if the primary city were lost now, nobody would take over: " + why,
                         "see what the doctor finds in the other cities, and kubectl siaga explain"))
                 .orElseGet(() ->
-                        Finding.good("succession", "another city would take over if the primary city were lost now")));
+                        Finding.good("failover", "another city would take over if the primary city were lost now")));
     }
 
     /** No choice is wrong, but each gives something up. */

@@ -7,7 +7,7 @@ final class MakerChecks {
     static final String LIVENESS =
             "set spec.livenessProbe of the postgresql, which needs Zalando's operator 2.0. Without it, PostgreSQL goes on writing after Patroni has frozen or crashed, and only Siaga's operator ends it";
 
-    private static final String CHECK = "maker";
+    private static final String CHECK = "PostgreSQL operator";
 
     private MakerChecks() {}
 

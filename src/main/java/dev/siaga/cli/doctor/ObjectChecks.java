@@ -24,7 +24,7 @@ final class ObjectChecks {
                                 BUDGET,
                                 none,
                                 "Siaga makes <policy>-members when it may; see that its operator runs, or apply one");
-            case 1 -> Finding.good(BUDGET, names.getFirst() + " keeps members at work during drains");
+            case 1 -> Finding.good(BUDGET, names.getFirst() + " keeps members running during drains");
             default ->
                 Finding.fault(
                         BUDGET,
@@ -40,7 +40,7 @@ final class ObjectChecks {
 
     private static List<Finding> services(SortedMap<String, String> hindered) {
         return hindered.isEmpty()
-                ? List.of(Finding.good(SERVICES, "nothing keeps Siaga from leading their clients"))
+                ? List.of(Finding.good(SERVICES, "Siaga can route their clients"))
                 : hindered.entrySet().stream()
                         .map(service -> Finding.told("Service " + service.getKey(), service.getValue()))
                         .toList();

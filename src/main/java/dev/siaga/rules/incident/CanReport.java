@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Conditions, Actions, Needs: what stakeholders are told while an incident lasts. */
 public record CanReport(Stamp stamp, Conditions conditions, List<Action> actions, List<String> needs) {
-    private static final String MISSING = "\n(shortened: all of it stands in spec.can)";
+    private static final String MISSING = "\n(shortened: the whole text is in spec.can)";
 
     public CanReport {
         actions = List.copyOf(actions);

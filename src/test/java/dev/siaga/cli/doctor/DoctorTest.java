@@ -32,9 +32,9 @@ class DoctorTest extends ExaminedCity {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 mistake(
-                        "maker",
+                        "PostgreSQL operator",
                         d -> d.owner = owner(Optional.of("it undoes each failover: leave it out"), Optional.empty())),
-                mistake("maker", d -> d.owner = owner(Optional.empty(), Optional.of("set this"))),
+                mistake("PostgreSQL operator", d -> d.owner = owner(Optional.empty(), Optional.of("set this"))),
                 mistake("operator", d -> d.operator = Known.seen(new Facts.Operator(2, 0))),
                 mistake(
                         "operator's permissions",
@@ -97,9 +97,9 @@ class DoctorTest extends ExaminedCity {
                                 "FreezeCovered", new Facts.Condition("False", "NoLivenessProbe", "none"))),
                 mistake("one database", d -> d.systems = Map.of("jakarta", "7", "bandung", "8")),
                 mistake(
-                        "succession",
+                        "failover",
                         d -> d.succession = Known.seen(new Facts.Succession(true, Optional.of("no candidate")))),
-                mistake("succession", d -> d.succession = Known.seen(new Facts.Succession(false, Optional.empty()))),
+                mistake("failover", d -> d.succession = Known.seen(new Facts.Succession(false, Optional.empty()))),
                 mistake("clocks", d -> d.skew = Known.seen(seconds(3))),
                 mistake("quorum's latency", d -> d.renewal = Known.seen(new Facts.Renewal(9, seconds(6)))));
     }

@@ -183,7 +183,7 @@ class NotificationsTest {
                 "'sinks: [' | , line 1: expected the node content, but found '<stream end>'",
                 "'sinks: {}\nsinks: {}' | , line 2: found duplicate key sinks",
                 "'sinks: {}\nroutes: *all' | , line 2: found undefined alias all",
-                "'sinks: {}\n# \u0007' | , line 2: the character U+0007 can't stand in YAML: remove it",
+                "'sinks: {}\n# \u0007' | , line 2: the character U+0007 isn't allowed in YAML: remove it",
                 "'sinks: {}\n---\nroutes: []' | ' holds 2 documents with --- between: make them one'",
                 "'&a [*a]' | ' is nested too deeply, or its aliases stand for too much'",
                 "'- sinks' | ' has neither sinks nor routes: config/samples/incident.yaml has an example'"

@@ -69,7 +69,7 @@ class AdoptionIT {
         soon().until(() -> "Zalando".equals(jakarta().maker()));
         assertTrue(beacon().contains("\"members\":2"), beacon());
         String found = siaga("doctor");
-        assertTrue(found.contains(" maker: Zalando\n"), found);
+        assertTrue(found.contains(" PostgreSQL operator: Zalando\n"), found);
     }
 
     /** What {@code kubectl siaga init} writes for it, and no dry run any more. Of the other cities it can only guess. */

@@ -19,7 +19,7 @@ class CanReportTest {
 
         assertTrue(text.length() <= Timeline.LONGEST, "" + text.length());
         assertTrue(text.contains("\nNeeds: " + NEED + "\n"), text);
-        assertTrue(text.endsWith("(shortened: all of it stands in spec.can)"), text);
+        assertTrue(text.endsWith("(shortened: the whole text is in spec.can)"), text);
     }
 
     @Test
