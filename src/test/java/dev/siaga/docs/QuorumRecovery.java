@@ -46,7 +46,7 @@ record QuorumRecovery(Reader reader, String database) {
         epoch = worksWith("", epoch);
 
         String saved =
-                found("(quorum-\\w+\\.db)", reader.typed("q jakarta exec job/siaga-quorum-shell -- ls /snapshots"));
+                found("(quorum-\\w+\\.db)", reader.typed("q jakarta exec job/siaga-quorum-shell -- /shell/busybox ls /snapshots"));
         reader.typed(block(DATA_LOST) + block("Backup and restore").replaceAll("quorum-\\w+\\.db", saved));
         worksWith("saved", epoch);
         reader.typed("set +E");
