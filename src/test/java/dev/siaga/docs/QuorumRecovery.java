@@ -45,8 +45,9 @@ record QuorumRecovery(Reader reader, String database) {
         reader.typed("q jakarta wait --for=condition=complete job/siaga-quorum-roles --timeout=3m");
         epoch = worksWith("", epoch);
 
-        String saved =
-                found("(quorum-\\w+\\.db)", reader.typed("q jakarta exec job/siaga-quorum-shell -- /shell/busybox ls /snapshots"));
+        String saved = found(
+                "(quorum-\\w+\\.db)",
+                reader.typed("q jakarta exec job/siaga-quorum-shell -- /shell/busybox ls /snapshots"));
         reader.typed(block(DATA_LOST) + block("Backup and restore").replaceAll("quorum-\\w+\\.db", saved));
         worksWith("saved", epoch);
         reader.typed("set +E");
