@@ -22,7 +22,6 @@ spec:
       template:
         metadata:
           labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/component: quorum-job}
-          annotations: {kubectl.kubernetes.io/default-container: snapshot}
 
         spec:
           restartPolicy: Never
