@@ -22,7 +22,6 @@ spec:
       template:
         metadata:
           labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/component: quorum-job}
-
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false
