@@ -10,7 +10,6 @@ import dev.siaga.incident.OperatorProcess;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.lab.Strain;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
-import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -299,13 +298,11 @@ class PageIT {
         Map<String, String> reader = bearer(token("reader", null));
         List<HttpResponse<InputStream>> listening = new ArrayList<>();
         await().atMost(SOON).until(() -> {
-            HttpResponse<InputStream> one = http.send(
-                    request("/events", reader).timeout(Duration.ofSeconds(10)).build(),
-                    HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> one = listen(reader);
             if (one.statusCode() == 200) {
                 listening.add(one);
             }
-            return one.statusCode() == 503;
+            return tooManyStreams(one);
         });
 
         assertEquals(3, listening.size());
@@ -313,9 +310,7 @@ class PageIT {
             one.body().close();
         }
         await().atMost(SOON).until(() -> {
-            HttpResponse<InputStream> next = http.send(
-                    request("/events", reader).timeout(Duration.ofSeconds(10)).build(),
-                    HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> next = listen(reader);
             next.body().close();
             return next.statusCode() == 200;
         });
@@ -405,24 +400,44 @@ class PageIT {
                 .collect(Collectors.joining("&"));
     }
 
-    private static HttpResponse<String> get(String path, Map<String, String> headers)
-            throws IOException, InterruptedException {
+    private static HttpResponse<String> get(String path, Map<String, String> headers) {
         var request = request(path, headers).timeout(Duration.ofSeconds(10)).build();
         if (!path.equals("/events")) {
-            return http.send(request, HttpResponse.BodyHandlers.ofString());
+            return send(request, HttpResponse.BodyHandlers.ofString());
         }
         // Never ends when it is granted.
-        return http.send(request, _ -> HttpResponse.BodySubscribers.replacing(""));
+        return send(request, _ -> HttpResponse.BodySubscribers.replacing(""));
     }
 
-    private static HttpResponse<String> post(String path, String form, Map<String, String> headers)
-            throws IOException, InterruptedException {
-        return http.send(
+    private static HttpResponse<String> post(String path, String form, Map<String, String> headers) {
+        return send(
                 request(path, headers)
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(HttpRequest.BodyPublishers.ofString(form))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static HttpResponse<InputStream> listen(Map<String, String> headers) {
+        return send(
+                request("/events", headers).timeout(Duration.ofSeconds(10)).build(),
+                HttpResponse.BodyHandlers.ofInputStream());
+    }
+
+    /**
+     * Repeats the request while the page can't review its token. That happens when the API server is slow, and when
+     * these tests, which all come from one address, bring more than five new tokens in a second.
+     */
+    private static <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) {
+        return await().atMost(SOON)
+                .pollDelay(Duration.ZERO)
+                .until(() -> http.send(request, body), answer -> answer.statusCode() != 503 || tooManyStreams(answer));
+    }
+
+    /** Only this refusal asks the client to wait as long as a stream may last. */
+    private static boolean tooManyStreams(HttpResponse<?> answer) {
+        return answer.statusCode() == 503
+                && answer.headers().allValues("retry-after").contains("300");
     }
 
     private static HttpRequest.Builder request(String path, Map<String, String> headers) {
