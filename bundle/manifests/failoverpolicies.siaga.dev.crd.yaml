@@ -943,6 +943,75 @@ spec:
                       \ write, else Asynchronous."
                     type: "string"
                 type: "object"
+              summary:
+                description: "Whether clients can write, whether a failover is possible,\
+                  \ and the open incidents of other cities; absent while the operator\
+                  \ doesn't run the estate."
+                properties:
+                  city:
+                    description: "The city whose operator wrote this."
+                    type: "string"
+                  failover:
+                    description: "Possible, Impossible or Unknown: whether another\
+                      \ city would take over without a human, if the primary city\
+                      \ were lost now."
+                    type: "string"
+                  failoverReason:
+                    description: "One word for why a failover is impossible or unknown."
+                    type: "string"
+                  incidentsElsewhere:
+                    description: "The open incidents of other cities, as the quorum\
+                      \ last showed them: the most severe first, and at most 32."
+                    items:
+                      properties:
+                        city:
+                          description: "The city that works on it."
+                          type: "string"
+                        name:
+                          description: "Its name in the city that declared it."
+                          type: "string"
+                        openedAt:
+                          description: "When it was opened (RFC 3339); absent if that\
+                            \ city doesn't report it."
+                          type: "string"
+                        phase:
+                          description: "Declared, Reopened, Acknowledged or Mitigated."
+                          type: "string"
+                        severity:
+                          description: "SEV1 to SEV4; absent if that city doesn't\
+                            \ report it."
+                          type: "string"
+                        title:
+                          description: "What is wrong; absent if that city doesn't\
+                            \ report it."
+                          type: "string"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
+                  incidentsUnknownIn:
+                    description: "The cities that may have open incidents which incidentsElsewhere\
+                      \ lacks, because they or the quorum are silent, or the list\
+                      \ is full."
+                    items:
+                      type: "string"
+                    maxItems: 7
+                    type: "array"
+                  pausedIn:
+                    description: "The cities whose policy is paused."
+                    items:
+                      type: "string"
+                    maxItems: 7
+                    type: "array"
+                  writer:
+                    description: "The city that accepts writes; absent unless writes\
+                      \ is Accepted."
+                    type: "string"
+                  writes:
+                    description: "Accepted while clients can write. Switching, NoPrimary,\
+                      \ PrimaryDown, CommitsWait or Closed while they can't. PrimarySilent,\
+                      \ NoQuorum, Unmanaged or Unknown while this city doesn't know."
+                    type: "string"
+                type: "object"
               switchoverId:
                 description: "The id of the last switchover that was carried out or\
                   \ given up."

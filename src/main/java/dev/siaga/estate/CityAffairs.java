@@ -190,7 +190,8 @@ public final class CityAffairs {
                 maker.map(Maker::word),
                 Ways.UNKNOWN,
                 costs,
-                walFrom.map(Lsn::bytes));
+                walFrom.map(Lsn::bytes),
+                false);
     }
 
     /** What this city tells the others of its users. */

@@ -160,7 +160,7 @@ public final class EstateRuntime {
     }
 
     public CityFindings findings() {
-        return affairs.findings().streams(evidence().streaming(), ways.seen());
+        return affairs.findings().streams(evidence().streaming(), ways.seen()).paused(estate().paused());
     }
 
     /** The ways to the other cities. */

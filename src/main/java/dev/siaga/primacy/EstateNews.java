@@ -4,6 +4,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.incident.mirror.IncidentsElsewhere;
 import dev.siaga.operator.Lead;
 import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.level.AlertLevel;
@@ -16,10 +17,12 @@ import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.report.AvailabilityCheck;
 import dev.siaga.rules.failover.report.NextPrimary;
 import dev.siaga.rules.failover.report.Readers;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.NamePlan;
+import dev.siaga.rules.words.Availability;
 import dev.siaga.rules.words.City;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -48,6 +51,8 @@ class EstateNews {
             boolean awaitsAnother,
             boolean awaitsLook,
             AlertLevel readiness,
+            Availability.Writes accepted,
+            IncidentsElsewhere incidents,
             List<Object> members,
             List<String> readers,
             Optional<Observation.Writes> writes,
@@ -67,6 +72,8 @@ class EstateNews {
                     NextPrimary.awaited(s, decision),
                     !decision.settled() && estate.looks().onlyGlanced(),
                     AlertLevel.of(s),
+                    AvailabilityCheck.writes(s),
+                    IncidentsElsewhere.of(estate),
                     s.observation().members().stream().map(Seen::stands).toList(),
                     Readers.own(s).stream().map(Member::name).toList(),
                     s.observation().settings().map(Observation.Settings::writes),

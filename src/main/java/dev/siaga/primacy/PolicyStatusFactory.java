@@ -3,7 +3,9 @@ package dev.siaga.primacy;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.LevelEntry;
+import dev.siaga.estate.Availabilities;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.incident.mirror.IncidentsElsewhere;
 import dev.siaga.operator.Conditions;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.RuleResult;
@@ -78,6 +80,7 @@ final class PolicyStatusFactory {
                 null,
                 null,
                 before.map(FailoverPolicyStatus::copies).orElse(null),
+                null,
                 why.apply(conditions));
     }
 
@@ -95,6 +98,7 @@ final class PolicyStatusFactory {
         AlertLevel readiness = estate.readiness().told(s);
         List<LevelEntry> levels = levels(before, readiness, s);
         Optional<ReplicationStatus> replication = ReplicationStatus.of(estate, s);
+        IncidentsElsewhere elsewhere = IncidentsElsewhere.of(estate);
         Conditions known = conditions(policy, before);
         List<Condition> conditions = conditions(
                 known, s, readiness, estate.looks().freezeCover(s.estate().timing()), members);
@@ -122,6 +126,7 @@ final class PolicyStatusFactory {
                         .orElse(null),
                 DiscardStatus.pending(s, decision).orElse(null),
                 DiscardStatus.copies(estate).orElse(null),
+                Availabilities.summary(estate, s, elsewhere.listed(), elsewhere.unknownIn(s)),
                 Stream.of(
                                 conditions.stream(),
                                 ReplicationStatus.condition(known, replication, s).stream(),

@@ -30,15 +30,21 @@ public final class MirrorDocuments {
             String phase,
             String since,
             boolean over,
-            String written) {
+            String written,
+            Headline headline) {
         public Head keptBy(String city, String now) {
-            return new Head(home, city, name, uid, cause, phase, since, over, now);
+            return new Head(home, city, name, uid, cause, phase, since, over, now, headline);
         }
 
         public Head buried(String now) {
-            return new Head(home, keeper, name, uid, cause, phase, since, true, now);
+            return new Head(home, keeper, name, uid, cause, phase, since, true, now, null);
         }
     }
+
+    /** What the other cities show of an incident. */
+    @RegisterForReflection
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Headline(String severity, String title, String openedAt) {}
 
     /** All that another city needs to go on with it: read by whoever adopts it. */
     @RegisterForReflection

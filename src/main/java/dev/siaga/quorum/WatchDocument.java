@@ -31,8 +31,10 @@ record WatchDocument(
         List<String> degraded,
         Map<String, Long> wayMicros,
         CostDocument costs,
-        Long walFrom) {
-    static final WatchDocument NONE = new WatchDocument(null, null, null, null, null, null, null, null, null, null);
+        Long walFrom,
+        Boolean paused) {
+    static final WatchDocument NONE =
+            new WatchDocument(null, null, null, null, null, null, null, null, null, null, null);
 
     CityFindings parse() {
         return new CityFindings(
@@ -44,7 +46,8 @@ record WatchDocument(
                 Optional.ofNullable(maker),
                 ways(),
                 Optional.ofNullable(costs).map(CostDocument::parse),
-                Optional.ofNullable(walFrom).filter(bytes -> bytes >= 0));
+                Optional.ofNullable(walFrom).filter(bytes -> bytes >= 0),
+                Boolean.TRUE.equals(paused));
     }
 
     List<String> weaknesses() {
@@ -62,7 +65,8 @@ record WatchDocument(
                 degraded,
                 document(found.ways()),
                 found.costs().map(CostDocument::of).orElse(null),
-                found.walFrom().orElse(null));
+                found.walFrom().orElse(null),
+                found.paused() ? Boolean.TRUE : null);
     }
 
     private Ways ways() {

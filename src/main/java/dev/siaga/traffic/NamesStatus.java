@@ -63,6 +63,7 @@ public final class NamesStatus {
                 status.replication(),
                 status.discard(),
                 status.copies(),
+                status.summary(),
                 Stream.concat(status.conditions().stream(), Stream.of(told)).toList());
     }
 

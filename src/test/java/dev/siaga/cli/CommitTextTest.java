@@ -62,6 +62,7 @@ class CommitTextTest {
                 new Replication("Synchronous", List.of("bandung"), wait),
                 null,
                 null,
+                null,
                 List.of(condition));
         return CommitText.of(status, NOON);
     }

@@ -19,16 +19,19 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @Singleton
 public class EstateIncidents {
     private final LastingCauses causes;
+    private final HealedFailovers failovers;
     private final Duration silentAfter;
     private final Duration unsoundAfter;
     private final Duration unguardedAfter;
 
     EstateIncidents(
             LastingCauses causes,
+            HealedFailovers failovers,
             @ConfigProperty(name = "siaga.incident.quorum-lost-after", defaultValue = "1M") Duration silentAfter,
             @ConfigProperty(name = "siaga.incident.fence-unsound-after", defaultValue = "1M") Duration unsoundAfter,
             @ConfigProperty(name = "siaga.incident.unguarded-after", defaultValue = "15M") Duration unguardedAfter) {
         this.causes = causes;
+        this.failovers = failovers;
         this.silentAfter = silentAfter;
         this.unsoundAfter = unsoundAfter;
         this.unguardedAfter = unguardedAfter;
@@ -47,6 +50,7 @@ public class EstateIncidents {
                 EstateCauses.discard(name, seen, decision),
                 silentAfter,
                 now);
+        failovers.judge(estate, seen);
         Optional<Cause> held = EstateCauses.held(name, seen, decision);
         Duration patience = patience(BlockedOnHuman.of(seen, decision));
         EstateCauses.heldKeys(name, seen)

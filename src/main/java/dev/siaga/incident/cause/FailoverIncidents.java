@@ -138,7 +138,7 @@ public class FailoverIncidents {
         return move.from().map(City::name).orElseThrow();
     }
 
-    private static String causeKey(EstateKey estate, PrimaryChange move) {
+    static String causeKey(EstateKey estate, PrimaryChange move) {
         return "failover/%s/%d".formatted(estate.policy(), move.epoch());
     }
 

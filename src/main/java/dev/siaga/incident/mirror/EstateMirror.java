@@ -111,6 +111,8 @@ public final class EstateMirror {
                     .filter(uid -> decide(uid) instanceof Keeping.Write)
                     .forEach(uid -> copy(uid).changed(locals.find(uid).orElseThrow()));
         }
+        IncidentsElsewhere.of(heads.values().stream().map(Held::value), self(), silence.isEmpty())
+                .remember(estate);
         return locals.all().values().stream().filter(this::toBeLookedAt).toList();
     }
 

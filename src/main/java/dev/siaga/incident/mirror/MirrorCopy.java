@@ -9,6 +9,7 @@ import dev.siaga.incident.resource.CourseMapping;
 import dev.siaga.incident.resource.Origin;
 import dev.siaga.quorum.MirrorDocuments.Body;
 import dev.siaga.quorum.MirrorDocuments.Head;
+import dev.siaga.quorum.MirrorDocuments.Headline;
 import dev.siaga.rules.incident.Course;
 import java.time.Duration;
 import java.util.Map;
@@ -97,6 +98,12 @@ final class MirrorCopy {
                 course.map(c -> c.steps().getLast().stamp().at().toString())
                         .orElse(incident.getSpec().declared().at()),
                 false,
-                now);
+                now,
+                new Headline(
+                        course.map(c -> c.effective().name())
+                                .orElse(incident.getSpec().severity()),
+                        incident.getSpec().title(),
+                        course.map(c -> c.openedAt().toString())
+                                .orElse(incident.getSpec().declared().at())));
     }
 }

@@ -29,8 +29,8 @@ final class Timers {
         if (c.phase().awaitsAnswer()) {
             dues.add(new Due(c.since(Timer.RESPOND).plus(times.respond()), Timer.RESPOND));
         }
-        // What is about to resolve itself isn't raised: that would wake people for something that is over.
-        if (c.phase().unresolved() && settles(f, c).isEmpty()) {
+        // An incident whose cause has ended isn't raised: that would wake people for something that is over.
+        if (c.phase().unresolved() && calmSince(f, c).isEmpty()) {
             dues.add(new Due(c.since(Timer.RESOLVE).plus(times.resolve()), Timer.RESOLVE));
         }
         if (c.phase() == Phase.ACKNOWLEDGED || c.phase() == Phase.MITIGATED) {
@@ -47,10 +47,13 @@ final class Timers {
 
     /** When a calm incident that may resolve itself does. */
     static Optional<Instant> settles(Facts f, Course c) {
-        return f.calmSince()
-                .filter(at -> !at.isBefore(c.openedAt()))
-                .filter(_ -> c.phase() == Phase.MITIGATED && !c.effective().resolvedByHumanOnly())
+        return calmSince(f, c)
+                .filter(_ -> !c.effective().resolvedByHumanOnly())
                 .map(at -> notBeforeLastStep(c, at.plus(f.settle())));
+    }
+
+    private static Optional<Instant> calmSince(Facts f, Course c) {
+        return f.calmSince().filter(at -> c.phase() == Phase.MITIGATED && !at.isBefore(c.openedAt()));
     }
 
     /** The time for a step that Siaga takes itself: the steps stay in order. */

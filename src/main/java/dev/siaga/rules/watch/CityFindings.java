@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param ways the ways from there to the other cities
  * @param costs what a day costs there
  * @param walFrom from which position on its primary keeps WAL; told only while another city is behind
+ * @param paused whether its policy is paused
  */
 public record CityFindings(
         Optional<Finding> load,
@@ -24,7 +25,8 @@ public record CityFindings(
         Optional<String> maker,
         Ways ways,
         Optional<Costs> costs,
-        Optional<Long> walFrom) {
+        Optional<Long> walFrom,
+        boolean paused) {
     /** Nothing was asked, or nothing answered yet. */
     public static final CityFindings NONE = new CityFindings(
             Optional.empty(),
@@ -35,7 +37,8 @@ public record CityFindings(
             Optional.empty(),
             Ways.UNKNOWN,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            false);
 
     /** What makes the estate weaker while its writes are safe. */
     public List<String> degraded() {
@@ -55,6 +58,11 @@ public record CityFindings(
 
     /** The same with what is seen of the streams, and of the ways that they take. */
     public CityFindings streams(Optional<Boolean> now, Ways seen) {
-        return new CityFindings(load, latency, backup, reporting, now, maker, seen, costs, walFrom);
+        return new CityFindings(load, latency, backup, reporting, now, maker, seen, costs, walFrom, paused);
+    }
+
+    /** The same, of a city whose policy is paused or not. */
+    public CityFindings paused(boolean is) {
+        return new CityFindings(load, latency, backup, reporting, streaming, maker, ways, costs, walFrom, is);
     }
 }

@@ -163,7 +163,16 @@ class IncidentMirrorIT {
 
         write(
                 new Head(
-                        "jakarta", "jakarta", "api-9", lost, null, "Acknowledged", head.since(), false, head.written()),
+                        "jakarta",
+                        "jakarta",
+                        "api-9",
+                        lost,
+                        null,
+                        "Acknowledged",
+                        head.since(),
+                        false,
+                        head.written(),
+                        head.headline()),
                 body);
 
         soon(() -> assertEquals(
@@ -228,7 +237,8 @@ class IncidentMirrorIT {
                         "Declared",
                         Instant.now().toString(),
                         false,
-                        ""),
+                        "",
+                        null),
                 new Body(null, null, null));
         store.claim(
                 sample.key(),
@@ -288,7 +298,17 @@ class IncidentMirrorIT {
         String uid = UUID.randomUUID().toString();
         Head head = head(uid(name)).orElseThrow();
         write(
-                new Head(home, keeper, name, uid, null, head.phase(), head.since(), false, head.written()),
+                new Head(
+                        home,
+                        keeper,
+                        name,
+                        uid,
+                        null,
+                        head.phase(),
+                        head.since(),
+                        false,
+                        head.written(),
+                        head.headline()),
                 body(head.uid()));
         return uid;
     }

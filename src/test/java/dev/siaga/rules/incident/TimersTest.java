@@ -22,10 +22,13 @@ class TimersTest {
     }
 
     @Test
-    void what_is_calm_and_needs_a_human_is_raised_when_none_comes() {
+    void what_is_calm_and_needs_a_human_waits_for_one_without_rising() {
         GivenIncident given = GivenIncident.of(Severity.SEV2).calm(8);
 
-        assertEquals(Severity.SEV1, given.seenAt(15, given.seenAt(8)).effective());
+        Course nextMorning = given.seenAt(600, given.seenAt(15, given.seenAt(8)));
+
+        assertEquals(Severity.SEV2, nextMorning.worst());
+        assertEquals(Phase.MITIGATED, nextMorning.phase());
     }
 
     @Test
