@@ -98,7 +98,7 @@ final class CityStatusFactory {
                 b.position().toString(),
                 estate.reading()
                         .epoch()
-                        .map(e -> e.position().aheadOf(b.position()))
+                        .map(e -> e.position().aheadOf(b.replayed()))
                         .orElse(null),
                 watched.lag().map(Duration::toSeconds).orElse(null),
                 b.systemIdentifier().orElse(null),

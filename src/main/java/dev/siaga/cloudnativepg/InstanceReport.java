@@ -59,7 +59,10 @@ record InstanceReport(Member member, Optional<AgentStatus> status, Duration skew
                         Optional.of(database.systemIdentifier()),
                         database.standby().flatMap(DatabaseStatus.Standby::lastCommit),
                         true,
-                        database.followers()))
+                        database.followers(),
+                        database.standby()
+                                .map(standby -> database.position().unreplayedAfter(standby.replayed()))
+                                .orElse(0L)))
                 .orElseGet(() -> stopped(pod, status, role == Member.Role.PROMOTING ? Member.Role.PRIMARY : role));
     }
 

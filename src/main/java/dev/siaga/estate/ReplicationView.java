@@ -11,26 +11,28 @@ import java.util.Optional;
 /**
  * How a city's data stands to the primary's, as this city sees it.
  *
- * @param lag how old what it has may be; empty while that isn't known
+ * @param lag how old what its readers see may be; empty while that isn't known
  * @param streams how many streams of the log its line carries
  */
 public record ReplicationView(Finding finding, Optional<Duration> lag, int streams) {
 
     public static ReplicationView of(EstateRuntime estate, Heartbeat city, Optional<Boolean> streaming) {
         Optional<Quorum.Holder> holder = estate.reading().holder();
+        Timing timing = estate.estate().timing();
+        Duration resolution = timing.resolution();
+        Optional<Lag> lag = estate.sight().arrivals().lag(city.replayed());
+        Optional<Duration> shown =
+                lag.flatMap(l -> l.shown(timing.recoveryPoint().plus(resolution)));
         if (holder.filter(h -> h.city().equals(city.city())).isPresent()) {
             return new ReplicationView(
                     Lag.primary(),
-                    Optional.of(Duration.ZERO),
+                    city.unreplayed() == 0 ? Optional.of(Duration.ZERO) : shown,
                     estate.estate().cities().size() - 1);
         }
-        Timing timing = estate.estate().timing();
-        Duration resolution = timing.resolution();
-        Optional<Lag> lag = estate.sight().arrivals().lag(city.position());
+        Optional<Lag> received = estate.sight().arrivals().lag(city.position());
         Finding finding = holder.isEmpty()
                 ? Finding.notMeasured("no city has the primary role")
-                : Lag.judge(lag, streaming, timing.recoveryPoint(), resolution);
-        return new ReplicationView(
-                finding, lag.flatMap(l -> l.shown(timing.recoveryPoint().plus(resolution))), 1);
+                : Lag.judge(received, lag, streaming, timing.recoveryPoint(), resolution);
+        return new ReplicationView(finding, shown, 1);
     }
 }

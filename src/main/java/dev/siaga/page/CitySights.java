@@ -77,7 +77,7 @@ class CitySights {
                         ? OptionalDouble.empty()
                         : Lines.optional(estate.reading()
                                 .epoch()
-                                .map(e -> e.position().aheadOf(b.position()))
+                                .map(e -> e.position().aheadOf(b.replayed()))
                                 .orElse(null)),
                 holds
                         ? OptionalDouble.empty()

@@ -53,11 +53,20 @@ record LeaderPoll(CloseLook by, Observation.Observed before, Member.Running lead
                 : Optional.empty();
     }
 
-    /** A replica that still streams is as far behind as it was. */
+    /** A replica that still streams is as far behind as it was. Its replay may have fallen behind since, as its Pod shows. */
     private Member behind(Member member, Member.Running now) {
         return member instanceof Member.Running replica && replica.streaming()
                 ? replica.following(leader.position(), now.position())
+                        .unreplayed(Math.max(replica.unreplayed(), unreplayed(replica)))
                 : member;
+    }
+
+    private long unreplayed(Member replica) {
+        return by.pods().stream()
+                .map(Pod::getMetadata)
+                .filter(meta -> meta.getName().equals(replica.name()))
+                .mapToLong(meta -> MemberRecord.unreplayed(meta.getAnnotations()))
+                .sum();
     }
 
     /** Whether the same members are shown as the same. How far they are, each writes into its Pod all the time. */

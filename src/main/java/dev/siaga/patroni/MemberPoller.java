@@ -161,17 +161,21 @@ final class MemberPoller {
                         pods,
                         status,
                         new Member.Running(
-                                name,
-                                member.address().getHost(),
-                                r,
-                                status.timeline().orElse(0),
-                                status.position().orElse(Lsn.ZERO),
-                                status.streams(),
-                                status.systemIdentifier(),
-                                status.lastCommit(),
-                                status.promotable(),
-                                new Followers(
-                                        status.followers(), status.counted(), status.shared(), status.asynchronous()))))
+                                        name,
+                                        member.address().getHost(),
+                                        r,
+                                        status.timeline().orElse(0),
+                                        status.position().orElse(Lsn.ZERO),
+                                        status.streams(),
+                                        status.systemIdentifier(),
+                                        status.lastCommit(),
+                                        status.promotable(),
+                                        new Followers(
+                                                status.followers(),
+                                                status.counted(),
+                                                status.shared(),
+                                                status.asynchronous()))
+                                .unreplayed(status.unreplayed())))
                 .orElseGet(() -> new Member.Silent(name, "its role is unknown"));
     }
 }

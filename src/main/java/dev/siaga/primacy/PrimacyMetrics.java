@@ -173,7 +173,7 @@ class PrimacyMetrics {
         }
         return q.heartbeats().values().stream()
                 .filter(Heartbeat::showsLog)
-                .map(b -> row(r, b.city(), q.epoch().get().position().aheadOf(b.position())));
+                .map(b -> row(r, b.city(), q.epoch().get().position().aheadOf(b.replayed())));
     }
 
     /** Without a quorum nobody knows who could. */

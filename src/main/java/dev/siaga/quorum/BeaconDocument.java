@@ -49,7 +49,8 @@ record BeaconDocument(
         WatchDocument watch,
         String leader,
         SealDocument seal,
-        Boolean witnessDown) {
+        Boolean witnessDown,
+        Long unreplayed) {
     Heartbeat parse() {
         return new Heartbeat(
                 new City(city),
@@ -73,7 +74,8 @@ record BeaconDocument(
                         Boolean.TRUE.equals(witnessDown)),
                 Optional.ofNullable(highestHolder).map(City::new),
                 Optional.ofNullable(leader),
-                Optional.ofNullable(seal).map(SealDocument::parse));
+                Optional.ofNullable(seal).map(SealDocument::parse),
+                unreplayed == null ? 0 : Math.max(0, unreplayed));
     }
 
     static BeaconDocument of(Heartbeat b, QuorumSight.Reported sight, CityTraffic traffic, CityFindings findings) {
@@ -101,7 +103,8 @@ record BeaconDocument(
                 WatchDocument.of(findings, b.standing().degraded()),
                 b.leader().orElse(null),
                 b.receiverStopped().map(SealDocument::of).orElse(null),
-                b.standing().witnessDown() ? true : null);
+                b.standing().witnessDown() ? true : null,
+                b.unreplayed() == 0 ? null : b.unreplayed());
     }
 
     QuorumSight.Reported sight() {

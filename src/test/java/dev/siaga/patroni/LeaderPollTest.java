@@ -11,6 +11,8 @@ import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -62,6 +64,23 @@ class LeaderPollTest extends ObservedCity {
                 jakarta.evidence().members().stream()
                         .map(member -> ((Member.Running) member).position())
                         .toList());
+    }
+
+    @Test
+    void the_pod_of_a_replica_shows_that_its_replay_has_fallen_behind() {
+        Pod paused = new PodBuilder(pods.getLast()).build();
+        paused.getMetadata()
+                .getAnnotations()
+                .compute("status", (_, text) -> text.replace("}", ",\"receive_lsn\":200,\"replay_lsn\":120}"));
+        pods = List.of(pods.getFirst(), paused);
+        patroni.position = 200;
+
+        observer.poll(jakarta);
+
+        assertEquals(Set.of("status a", "config a"), Set.copyOf(asked));
+        assertEquals(
+                new Lsn(120),
+                jakarta.evidence().running(Member.Role.REPLICA).orElseThrow().replayed());
     }
 
     @Test

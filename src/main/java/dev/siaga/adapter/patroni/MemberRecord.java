@@ -63,6 +63,11 @@ public record MemberRecord(String state, OptionalLong timeline) {
                 .orElse(true);
     }
 
+    /** The bytes of WAL that a standby had received and not replayed; zero where it doesn't say. */
+    public static long unreplayed(Map<String, String> annotations) {
+        return read(annotations, Parsing::unreplayed).orElse(0L);
+    }
+
     /** Where its PostgreSQL listens. */
     public static OptionalInt databasePort(Map<String, String> annotations) {
         return read(annotations, text -> Fields.parse(text).text("conn_url"))

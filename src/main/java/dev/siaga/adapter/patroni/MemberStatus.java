@@ -145,6 +145,11 @@ public record MemberStatus(
                 .map(Replication::applicationName);
     }
 
+    /** The bytes of WAL that it has received and not replayed; zero on a primary. */
+    public long unreplayed() {
+        return received.flatMap(end -> replayed.map(end::unreplayedAfter)).orElse(0L);
+    }
+
     /** How far this member's log reaches. */
     public Optional<Lsn> position() {
         if (location.isPresent() || replayed.isEmpty()) {

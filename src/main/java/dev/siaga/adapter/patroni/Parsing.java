@@ -135,6 +135,12 @@ final class Parsing {
                 bounded(record, "timeline", 1, LARGEST_TIMELINE));
     }
 
+    static Optional<Long> unreplayed(byte[] text) {
+        Fields record = Fields.parse(text);
+        return position(record, "receive_lsn")
+                .flatMap(received -> position(record, "replay_lsn").map(received::unreplayedAfter));
+    }
+
     private static HistoryEntry historyEntry(JsonNode line) {
         if (!line.isArray() || !isWhole(line.path(0)) || !isWhole(line.path(1))) {
             throw new MalformedAnswer("a line of the history should be [timeline, position, reason, …]");

@@ -5,6 +5,7 @@ import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Situation;
 import dev.siaga.rules.watch.Finding;
+import dev.siaga.rules.watch.Reason;
 import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.Severity;
 import java.util.List;
@@ -92,8 +93,11 @@ final class CitySituations {
                         "lag",
                         city,
                         "%s has too much replication lag".formatted(city),
-                        "%s. Meanwhile %s can't take over within the RPO".formatted(found.message(), city),
-                        anotherInTime(s, city) ? Severity.SEV3 : Severity.SEV2,
+                        (receives(found)
+                                        ? "%s. A failover to %s loses nothing more, but waits for that replay"
+                                        : "%s. Meanwhile %s can't take over within the RPO")
+                                .formatted(found.message(), city),
+                        receives(found) || anotherInTime(s, city) ? Severity.SEV3 : Severity.SEV2,
                         Optional.empty()));
         };
     }
@@ -122,7 +126,12 @@ final class CitySituations {
                 .anyMatch(other -> !other.getKey().equals(late)
                         && !other.getKey().equals(s.primary())
                         && s.down(other.getKey()).isEmpty()
-                        && other.getValue().verdict() == Finding.Verdict.GOOD);
+                        && receives(other.getValue()));
+    }
+
+    /** Whether a city has received the WAL within the RPO, replayed or not. */
+    private static boolean receives(Finding found) {
+        return found.verdict() == Finding.Verdict.GOOD || found.reason() == Reason.REPLAY_BEHIND;
     }
 
     static String key(Situations s, String what, City city) {

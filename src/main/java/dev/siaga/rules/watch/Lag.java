@@ -23,29 +23,42 @@ public record Lag(Duration age, boolean more) {
     /**
      * A standby city against the recovery point. Positions become known a renewal late, of the primary and of the standby, so that much more is
      * no breach yet: it would come and go.
+     *
+     * @param seen the lag of what it has received
+     * @param replayed the lag of what its readers see
      */
     public static Finding judge(
-            Optional<Lag> seen, Optional<Boolean> streaming, Duration recoveryPoint, Duration resolution) {
+            Optional<Lag> seen,
+            Optional<Lag> replayed,
+            Optional<Boolean> streaming,
+            Duration recoveryPoint,
+            Duration resolution) {
         Duration limit = recoveryPoint.plus(resolution);
         if (seen.filter(lag -> lag.beyond(limit)).isPresent()) {
             Lag lag = seen.get();
             return new Finding(
-                    Reason.BEYOND_RECOVERY_POINT,
-                    "this city's replication lag is %s %d s, more than the RPO of %d s"
-                            .formatted(
-                                    lag.more() ? "at least" : "up to",
-                                    lag.age().toSeconds(),
-                                    recoveryPoint.toSeconds()));
+                    Reason.BEYOND_RECOVERY_POINT, "this city's replication lag is " + lag.against(recoveryPoint));
         }
         if (streaming.filter(streams -> !streams).isPresent()) {
             return new Finding(Reason.NOT_STREAMING, "no member of this city streams from the primary");
         }
-        if (seen.flatMap(lag -> lag.shown(limit)).isEmpty()) {
+        if (replayed.filter(lag -> lag.beyond(limit)).isPresent()) {
+            return new Finding(
+                    Reason.REPLAY_BEHIND,
+                    "this city receives the WAL, but the replay lag of a standby is "
+                            + replayed.get().against(recoveryPoint));
+        }
+        if (replayed.flatMap(lag -> lag.shown(limit)).isEmpty()) {
             return Finding.notMeasured("the primary's positions haven't been followed for long enough");
         }
         return new Finding(
                 Reason.WITHIN_RECOVERY_POINT,
                 "this city's replication lag is within the RPO of %d s".formatted(recoveryPoint.toSeconds()));
+    }
+
+    private String against(Duration recoveryPoint) {
+        return "%s %d s, more than the RPO of %d s"
+                .formatted(more ? "at least" : "up to", age.toSeconds(), recoveryPoint.toSeconds());
     }
 
     public static Finding primary() {

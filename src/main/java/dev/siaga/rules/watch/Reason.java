@@ -17,6 +17,7 @@ public enum Reason {
     PRIMARY("Primary", Verdict.GOOD),
     WITHIN_RECOVERY_POINT("WithinRecoveryPoint", Verdict.GOOD),
     BEYOND_RECOVERY_POINT("BeyondRecoveryPoint", Verdict.BAD),
+    REPLAY_BEHIND("ReplayBehind", Verdict.BAD),
     NOT_STREAMING("NotStreaming", Verdict.BAD),
     WITHIN_BUDGET("WithinBudget", Verdict.GOOD),
     OVER_BUDGET("OverBudget", Verdict.BAD),

@@ -357,7 +357,8 @@ class SafetyProperties {
                 new Heartbeat.Standing(Optional.empty(), dice.of(Heartbeat.Services.class), List.of()),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                0);
     }
 
     private static Permit permit(Dice dice) {

@@ -28,15 +28,27 @@ class LagTest {
 
         assertEquals(
                 reason,
-                Lag.judge(Optional.of(lag), Optional.of(streaming), RPO, RESOLUTION)
+                Lag.judge(Optional.of(lag), Optional.of(lag), Optional.of(streaming), RPO, RESOLUTION)
                         .reason());
+    }
+
+    @Test
+    void aCityThatReceivesAllAndDoesNotReplayItIsBehindForItsReaders() {
+        var replayed = new Lag(Duration.ofSeconds(25), false);
+
+        assertEquals(
+                new Finding(
+                        Reason.REPLAY_BEHIND,
+                        "this city receives the WAL, but the replay lag of a standby is up to 25 s, more than the RPO of 10 s"),
+                Lag.judge(Optional.of(Lag.NONE), Optional.of(replayed), Optional.of(true), RPO, RESOLUTION));
     }
 
     @Test
     void whileNothingIsKnownOfThePrimaryNothingIsKnownOfTheLag() {
         assertEquals(
                 Reason.NOT_MEASURED,
-                Lag.judge(Optional.empty(), Optional.empty(), RPO, RESOLUTION).reason());
+                Lag.judge(Optional.empty(), Optional.empty(), Optional.empty(), RPO, RESOLUTION)
+                        .reason());
     }
 
     @Test

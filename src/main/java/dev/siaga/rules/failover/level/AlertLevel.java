@@ -13,6 +13,7 @@ import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SiagaLevel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -98,6 +99,20 @@ public record AlertLevel(SiagaLevel level, List<String> reasons) {
                                         .map(City::name)
                                         .collect(Collectors.joining(" and ")))));
         succession(s, q, two, three);
+        replay(s, q, three);
+    }
+
+    /** A city that has received the WAL loses nothing in a failover, so this never raises the level further. */
+    private static void replay(Snapshot s, Quorum.Reachable q, List<String> three) {
+        q.epochForReports()
+                .filter(_ -> q.holder().isPresent())
+                .ifPresent(epoch -> s.estate().cities().stream()
+                        .flatMap(city -> Optional.ofNullable(q.heartbeats().get(city)).stream())
+                        .filter(b -> b.position().compareTo(epoch.floor()) >= 0
+                                && b.replayed().compareTo(epoch.floor()) < 0)
+                        .forEach(b -> three.add(
+                                "the replay of a standby in %s is paused or behind: its data is older than the RPO"
+                                        .formatted(b.city()))));
     }
 
     /** Its database needs no permit, as in a dry run. A city that isn't heard of may be the one that writes. */

@@ -10,6 +10,7 @@ import java.util.Optional;
  * under that epoch or an earlier one. {@code ineligibleReason} is why it can't be relied on, its fence or its promotion. Timeline and position are those of its furthest
  * running member; {@code permitEpoch} is the epoch of its permit: its data comes from the holders up to that one. {@code highestHolder} held the
  * highest epoch, as far as this city knows. {@code leader} is the member that is primary there, or would become it.
+ * {@code unreplayed} is by how many bytes the oldest data that its readers get is behind that position.
  */
 public record Heartbeat(
         City city,
@@ -27,7 +28,8 @@ public record Heartbeat(
         Standing standing,
         Optional<City> highestHolder,
         Optional<String> leader,
-        Optional<WalReceiverStopped> receiverStopped) {
+        Optional<WalReceiverStopped> receiverStopped,
+        long unreplayed) {
 
     /** Of a city of which nothing else is known. */
     public Heartbeat(
@@ -59,7 +61,8 @@ public record Heartbeat(
                 Standing.SOUND,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                0);
     }
 
     /** As what a city's Patroni cluster runs. */
@@ -137,6 +140,33 @@ public record Heartbeat(
         return healthy > 0 && showsLog() && ineligibleReason.isEmpty();
     }
 
+    /** The position that all readers of this city see. A failover goes by {@link #position}: a promotion replays the rest. */
+    public Lsn replayed() {
+        return position.minus(unreplayed);
+    }
+
+    /** The same, said by a city whose replay is so many bytes behind. */
+    public Heartbeat unreplayed(long bytes) {
+        return new Heartbeat(
+                city,
+                role,
+                members,
+                healthy,
+                systemIdentifier,
+                timeline,
+                position,
+                permitEpoch,
+                fenceGrace,
+                fencedEpoch,
+                highestEpoch,
+                ineligibleReason,
+                standing,
+                highestHolder,
+                leader,
+                receiverStopped,
+                bytes);
+    }
+
     /** Without a running database nothing is known of a city's data. */
     public boolean showsLog() {
         return role != Role.UNKNOWN;
@@ -184,6 +214,7 @@ public record Heartbeat(
                 stands,
                 holder,
                 member,
-                stoppedReceiving);
+                stoppedReceiving,
+                unreplayed);
     }
 }

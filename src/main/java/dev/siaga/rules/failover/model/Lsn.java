@@ -11,6 +11,8 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
     /** More than a segment's header and one checkpoint take. */
     private static final long CHECKPOINT = 256;
 
+    private static final long PAGE = 8192;
+
     public Lsn {
         if (bytes < 0) {
             throw new IllegalArgumentException("a WAL position can't be negative: " + bytes);
@@ -20,6 +22,19 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
     /** Bytes by which this position is ahead of the other; zero when it is not. */
     public long aheadOf(Lsn other) {
         return Math.max(0, bytes - other.bytes);
+    }
+
+    public Lsn minus(long less) {
+        return new Lsn(Math.max(0, bytes - less));
+    }
+
+    /**
+     * How much of the WAL up to here a standby has yet to replay. A primary also sends whole pages that end inside a
+     * record, and no standby can replay that record before the rest follows.
+     */
+    public long unreplayedAfter(Lsn replayed) {
+        long waiting = aheadOf(replayed);
+        return bytes % PAGE == 0 && waiting <= 2 * PAGE ? 0 : waiting;
     }
 
     /**

@@ -23,7 +23,7 @@ public sealed interface Member {
 
     /** PostgreSQL runs and Patroni says as what. Timeline 0 is unknown; the position is what was written, or received in recovery. {@code lastCommit}: in
      * recovery, when the last transaction that was replayed was committed, by the clock of the city that wrote it. {@code promotable}: its tags let
-     * Patroni make it primary. */
+     * Patroni make it primary. {@code unreplayed}: the bytes of WAL that a standby has received, and that its readers don't see yet. */
     record Running(
             String name,
             String address,
@@ -34,8 +34,55 @@ public sealed interface Member {
             Optional<String> systemIdentifier,
             Optional<Instant> lastCommit,
             boolean promotable,
-            Followers followers)
+            Followers followers,
+            long unreplayed)
             implements Member {
+        /** One that has replayed all that it has. */
+        public Running(
+                String name,
+                String address,
+                Role role,
+                long timeline,
+                Lsn position,
+                boolean streaming,
+                Optional<String> systemIdentifier,
+                Optional<Instant> lastCommit,
+                boolean promotable,
+                Followers followers) {
+            this(
+                    name,
+                    address,
+                    role,
+                    timeline,
+                    position,
+                    streaming,
+                    systemIdentifier,
+                    lastCommit,
+                    promotable,
+                    followers,
+                    0);
+        }
+
+        /** The position that its readers see. */
+        public Lsn replayed() {
+            return position.minus(unreplayed);
+        }
+
+        public Running unreplayed(long bytes) {
+            return new Running(
+                    name,
+                    address,
+                    role,
+                    timeline,
+                    position,
+                    streaming,
+                    systemIdentifier,
+                    lastCommit,
+                    promotable,
+                    followers,
+                    bytes);
+        }
+
         public Running as(Role other) {
             return new Running(
                     name,
@@ -47,7 +94,8 @@ public sealed interface Member {
                     systemIdentifier,
                     lastCommit,
                     promotable,
-                    followers);
+                    followers,
+                    unreplayed);
         }
 
         /** The same one, when another source tells its timeline. */
@@ -62,12 +110,13 @@ public sealed interface Member {
                     systemIdentifier,
                     lastCommit,
                     promotable,
-                    followers);
+                    followers,
+                    unreplayed);
         }
 
         /** Whether a later look shows the same, but for how far it is. */
         public boolean goesOnAs(Running later) {
-            return equals(later.at(position, lastCommit));
+            return equals(later.at(position, lastCommit).unreplayed(unreplayed));
         }
 
         /** As far behind another one as before, which was at the first position and is at the second. */
@@ -77,7 +126,17 @@ public sealed interface Member {
 
         private Running at(Lsn other, Optional<Instant> commit) {
             return new Running(
-                    name, address, role, timeline, other, streaming, systemIdentifier, commit, promotable, followers);
+                    name,
+                    address,
+                    role,
+                    timeline,
+                    other,
+                    streaming,
+                    systemIdentifier,
+                    commit,
+                    promotable,
+                    followers,
+                    unreplayed);
         }
 
         /** Whether it can be, or is, the primary of its city. */

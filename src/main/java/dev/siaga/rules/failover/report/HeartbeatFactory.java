@@ -43,18 +43,32 @@ public final class HeartbeatFactory {
                 .toList();
         Optional<Member.Running> designated = observation.designated();
         return new Heartbeat(
-                self,
-                role(observation),
-                members.size(),
-                (int) members.stream().filter(Member.Running.class::isInstance).count(),
-                observation.systemIdentifier(),
-                designated.map(Member.Running::timeline).orElse(0L),
-                designated.map(Member.Running::position).orElse(Lsn.ZERO),
-                permit.lastKnown().epoch(),
-                timing.fenceGrace(observation),
-                Fence.fencedEpoch(permit, observation, now, timing),
-                highestEpoch,
-                ineligibleReason);
+                        self,
+                        role(observation),
+                        members.size(),
+                        (int) members.stream()
+                                .filter(Member.Running.class::isInstance)
+                                .count(),
+                        observation.systemIdentifier(),
+                        designated.map(Member.Running::timeline).orElse(0L),
+                        designated.map(Member.Running::position).orElse(Lsn.ZERO),
+                        permit.lastKnown().epoch(),
+                        timing.fenceGrace(observation),
+                        Fence.fencedEpoch(permit, observation, now, timing),
+                        highestEpoch,
+                        ineligibleReason)
+                .unreplayed(
+                        designated.map(leader -> unreplayed(leader, members)).orElse(0L));
+    }
+
+    /** Other cities' readers may reach any member, so the one whose replay is furthest behind counts. */
+    private static long unreplayed(Member.Running leader, List<Member> members) {
+        return members.stream()
+                .mapToLong(m -> m instanceof Member.Running running && running.unreplayed() > 0
+                        ? leader.position().aheadOf(running.replayed())
+                        : 0)
+                .max()
+                .orElse(0);
     }
 
     /** One that wasn't seen to stop may run on beside its successor, so it still counts. */

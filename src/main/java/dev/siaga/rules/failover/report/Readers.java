@@ -18,11 +18,11 @@ import java.util.Optional;
 public final class Readers {
     private Readers() {}
 
-    /** The members of this city that stream and have received all but what the recovery point allows to be missing. */
+    /** The members of this city that stream and have replayed all but what the recovery point allows to be missing. */
     public static List<Member.Running> own(Snapshot s) {
         return running(s).stream()
                 .filter(m -> m.role() != Member.Role.PRIMARY && m.streaming())
-                .filter(m -> fresh(s, m.position()))
+                .filter(m -> fresh(s, m.replayed()))
                 .toList();
     }
 
@@ -41,7 +41,7 @@ public final class Readers {
                 && Optional.ofNullable(q.heartbeats().get(city))
                         .filter(b -> b.role() == Heartbeat.Role.STANDBY && b.healthy() > 0)
                         .filter(b -> !SystemIdMismatch.differsFromHolder(q, b.systemIdentifier()))
-                        .filter(b -> fresh(s, b.position()))
+                        .filter(b -> fresh(s, b.replayed()))
                         .isPresent();
     }
 

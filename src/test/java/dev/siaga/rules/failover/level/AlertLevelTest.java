@@ -49,6 +49,21 @@ class AlertLevelTest {
     }
 
     @Test
+    void aPausedReplayInEveryStandbyCityIsSiaga3() {
+        estate.heartbeat(Given.heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 1000).unreplayed(101))
+                .heartbeat(Given.heartbeat(Given.SURABAYA, Heartbeat.Role.STANDBY, 1000)
+                        .unreplayed(500));
+
+        assertEquals(
+                new AlertLevel(
+                        SiagaLevel.SIAGA_3,
+                        List.of(
+                                "the replay of a standby in bandung is paused or behind: its data is older than the RPO",
+                                "the replay of a standby in surabaya is paused or behind: its data is older than the RPO")),
+                readiness());
+    }
+
+    @Test
     void oneOfTwoStandbysBeyondTheRecoveryPointIsSiaga3() {
         estate.heartbeat(Given.heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 899));
 

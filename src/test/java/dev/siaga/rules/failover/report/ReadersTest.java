@@ -8,14 +8,17 @@ import static dev.siaga.rules.failover.Given.heartbeat;
 import static dev.siaga.rules.failover.Given.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.Given;
+import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Snapshot;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +34,65 @@ class ReadersTest {
                 .snapshot();
 
         assertEquals(List.of("fresh"), names(seen));
+    }
+
+    @Test
+    void a_member_that_has_received_all_is_read_only_if_it_has_replayed_enough() {
+        Snapshot seen = in(BANDUNG)
+                .observation(members(
+                        replica("replays", 1000, true, true).unreplayed(100),
+                        replica("paused", 1000, true, true).unreplayed(101)))
+                .snapshot();
+
+        assertEquals(List.of("replays"), names(seen));
+    }
+
+    @Test
+    void another_city_is_not_read_while_the_replay_of_one_of_its_members_is_behind() {
+        Heartbeat said = said(
+                replica("a", 1000, true, true), replica("b", 1000, true, true).unreplayed(101));
+
+        assertEquals(new Lsn(1000), said.position(), "what a failover goes by");
+        assertEquals(new Lsn(899), said.replayed());
+        assertFalse(Readers.of(
+                in(BANDUNG)
+                        .heartbeat(heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 1000)
+                                .unreplayed(said.unreplayed()))
+                        .snapshot(),
+                SURABAYA));
+    }
+
+    @Test
+    void a_failover_chooses_the_city_that_has_received_most_whatever_it_has_replayed() {
+        var election = in(SURABAYA)
+                .vacantFor(Duration.ofMinutes(1))
+                .without(JAKARTA)
+                .heartbeat(heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 990))
+                .heartbeat(heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 1000).unreplayed(500));
+
+        assertInstanceOf(FailoverDecision.AcquireEpoch.class, election.decision());
+    }
+
+    @Test
+    void a_delayed_member_that_is_never_promoted_does_not_count() {
+        assertEquals(
+                0,
+                said(
+                                replica("a", 1000, true, true),
+                                replica("delayed", 1000, true, false).unreplayed(500))
+                        .unreplayed());
+    }
+
+    @Test
+    void a_record_whose_end_the_primary_has_not_sent_is_no_replay_lag() {
+        assertEquals(0, new Lsn(81_920).unreplayedAfter(new Lsn(81_800)));
+        assertEquals(120, new Lsn(81_928).unreplayedAfter(new Lsn(81_808)));
+        assertEquals(80_000, new Lsn(81_920).unreplayedAfter(new Lsn(1_920)));
+    }
+
+    private static Heartbeat said(Member... members) {
+        return HeartbeatFactory.of(
+                SURABAYA, Given.TIMING, new Permit.Standby(1), members(members), NOW, 1, Optional.empty());
     }
 
     @Test
@@ -152,7 +214,7 @@ class ReadersTest {
         return replica(name, position, true, false);
     }
 
-    private static Member replica(String name, long position, boolean streaming, boolean promotable) {
+    private static Member.Running replica(String name, long position, boolean streaming, boolean promotable) {
         return new Member.Running(
                 name,
                 "10.0.0.1",
