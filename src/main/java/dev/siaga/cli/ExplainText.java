@@ -22,7 +22,7 @@ final class ExplainText {
                         policy.getMetadata().getName(),
                         Words.level(status.level()),
                         Words.or(status.phase()),
-                        Words.or(status.holder()),
+                        AvailabilityText.primary(status, AvailabilityText.reported(policy)),
                         Words.or(status.epoch())));
         Optional.ofNullable(status.levelReasons()).stream()
                 .flatMap(List::stream)

@@ -2,7 +2,8 @@ package dev.siaga.cli;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
-import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.estate.ReportedLosses;
+import dev.siaga.rules.words.ReportedLoss;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -34,21 +35,14 @@ final class HistoryCommand extends EstateCommand implements Runnable {
         return lines.isEmpty() ? List.of("the primary has never moved") : lines;
     }
 
-    /** Nothing is what nobody has lost; what isn't known says so, with what bounds it. */
     static String lost(FailoverPolicyStatus.Move move) {
-        if (move.lostBytes() != null) {
-            return Words.bytes(move.lostBytes());
-        }
-        if (move.lostSecondsAtMost() != null) {
-            return "unknown, the last %.0fs at most".formatted(move.lostSecondsAtMost());
-        }
-        String unknown = Reason.synchronousFailover(move.reason()) ? "unknown, none expected" : "unknown";
-        return move.lostBytesAtMost() == null
-                ? unknown
-                : "%s to %s"
-                        .formatted(
-                                Words.bytes(Optional.ofNullable(move.lostBytesAtLeast())
-                                        .orElse(0L)),
-                                Words.bytes(move.lostBytesAtMost()));
+        ReportedLoss loss = ReportedLosses.of(move);
+        return switch (loss.kind()) {
+            case EXACT -> Words.bytes(loss.bytesAtMost());
+            case RECENT -> "unknown, the last %.0fs at most".formatted(loss.seconds());
+            case RANGE -> "%s to %s".formatted(Words.bytes(loss.bytesAtLeast()), Words.bytes(loss.bytesAtMost()));
+            case NONE_EXPECTED -> "unknown, none expected";
+            case UNKNOWN -> "unknown";
+        };
     }
 }

@@ -1,10 +1,15 @@
 package dev.siaga.cli;
 
+import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentSpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +38,8 @@ final class IncidentCommand {
     @Command(
             name = "list",
             aliases = {"get", "ls"},
-            description = "The incidents of the namespace that are open; all of them with --all.")
+            description =
+                    "The open incidents of the namespace, also those of other cities; all of the contexts' with --all.")
     static final class ListAll extends ListCommand<Incident> {
         @Option(names = "--all", description = "Those that have ended as well.")
         private boolean all;
@@ -72,6 +78,44 @@ final class IncidentCommand {
                                                     : IncidentText.affected(spec.affected()),
                                             Words.plain(spec.declared().by())))
                             : usual)
+                    .toList();
+        }
+
+        @Override
+        List<String> beyond(List<String> contexts, boolean allNamespaces) {
+            Instant now = Instant.now();
+            // Of one estate alone the namespaces may be called differently in each city.
+            Map<String, List<OtherCities.Report>> estates;
+            try {
+                estates = contexts.parallelStream()
+                        .flatMap(context ->
+                                connection().in(context, cluster -> reports(cluster, allNamespaces, now)).stream())
+                        .collect(Collectors.groupingBy(
+                                report -> allNamespaces
+                                        ? report.policy().getMetadata().getNamespace()
+                                        : "",
+                                TreeMap::new,
+                                Collectors.toList()));
+            } catch (Problem e) {
+                return List.of(OtherCities.UNKNOWN.lines(now).getFirst() + ": " + Words.plain(e.getMessage()));
+            }
+            List<String> lines = new ArrayList<>();
+            estates.forEach((namespace, reports) -> {
+                List<String> others = OtherCities.of(reports).lines(now);
+                if (allNamespaces && !others.isEmpty()) {
+                    lines.add("@|bold namespace %s|@".formatted(namespace));
+                }
+                lines.addAll(others);
+            });
+            return lines;
+        }
+
+        private static List<OtherCities.Report> reports(Cluster cluster, boolean allNamespaces, Instant now) {
+            return cluster.all(FailoverPolicy.class, allNamespaces, null).stream()
+                    .map(policy -> new OtherCities.Report(
+                            policy,
+                            Sight.outdated(cluster.in(policy.getMetadata().getNamespace()), policy, now)
+                                    .isPresent()))
                     .toList();
         }
 

@@ -36,6 +36,11 @@ final class Output {
         return format == Format.wide;
     }
 
+    /** Whether the lines are printed, and not the objects. */
+    boolean forPeople() {
+        return format == null || wide();
+    }
+
     /** Objects as they are, one alone or several as a List; or the lines that tell of them. */
     void print(List<? extends HasMetadata> objects, Supplier<List<String>> lines) {
         if (format == Format.name) {
@@ -78,6 +83,11 @@ final class Output {
     void warn(String text) {
         spec.commandLine().getErr().println("warning: " + Words.printable(text));
         spec.commandLine().getErr().flush();
+    }
+
+    /** The same for lines with markup. */
+    void warn(List<String> lines) {
+        lines.forEach(line -> warn(Ansi.OFF.string(line)));
     }
 
     void text(String text) {

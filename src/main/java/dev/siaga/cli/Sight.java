@@ -8,6 +8,7 @@ import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.fence.Permits;
 import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.words.Availability;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;
@@ -19,9 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What one city's API server tells of an estate. {@code permit} is that city's own, if whoever looks may see it. */
+/** What one city's API server tells of an estate. {@code permit} is that city's own, if whoever looks may see it. It was read after {@code askedAt}. */
 record Sight(
         String context,
+        Instant askedAt,
         Optional<Lease> permit,
         FailoverPolicy policy,
         List<CityCluster> cities,
@@ -49,6 +51,7 @@ record Sight(
     private static Sight of(Cluster cluster, FailoverPolicy policy) {
         return new Sight(
                 cluster.context(),
+                Instant.now(),
                 permit(cluster, policy),
                 policy,
                 cluster.all(CityCluster.class),
@@ -74,6 +77,20 @@ record Sight(
         return permit.map(Permits::parse)
                 .filter(Permit.Primary.class::isInstance)
                 .map(primary -> ((Permit.Primary) primary).until());
+    }
+
+    /** As the operator reports it, unless it has stopped: then nobody renews the permit, or writes here at all. */
+    Optional<Availability> availability() {
+        boolean permitEnded = permitUntil().filter(askedAt::isAfter).isPresent();
+        return AvailabilityText.reported(policy)
+                .map(reported -> outdated(askedAt).isPresent()
+                                || permitEnded && reported.writer().equals(city())
+                        ? Availability.UNKNOWN
+                        : reported);
+    }
+
+    boolean writesStopped() {
+        return availability().filter(now -> now.writes().stopped()).isPresent();
     }
 
     boolean normal() {

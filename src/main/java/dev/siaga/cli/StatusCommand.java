@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Show the primary city, the replication lag of the others, current problems and the error budgets.",
-            "Exit code 0: Normal, and all contexts that were asked agree. 1: not."
+            "Show the primary city, whether a failover is possible, the replication lag, current problems and the error budgets.",
+            "Exit code 0: Normal, writes have not stopped, and all contexts that were asked agree. 1: not."
         })
 final class StatusCommand extends EstateCommand implements Callable<Integer> {
     private static final Duration EVERY = Duration.ofSeconds(2);
@@ -64,7 +64,9 @@ final class StatusCommand extends EstateCommand implements Callable<Integer> {
         output().print(objects, () -> lines(answers, sights, now));
         return answers.stream().allMatch(answer -> answer.result().isPresent())
                 && sights.stream()
-                        .allMatch(sight -> sight.normal() && sight.outdated(now).isEmpty())
+                        .allMatch(sight -> sight.normal()
+                                && !sight.writesStopped()
+                                && sight.outdated(now).isEmpty())
                 && estates(sights).values().stream()
                         .allMatch(same -> Sight.disagreement(same).isEmpty());
     }
@@ -103,10 +105,17 @@ final class StatusCommand extends EstateCommand implements Callable<Integer> {
     private static List<String> agreement(String estate, List<Sight> sights) {
         Map<String, String> views = Sight.disagreement(sights);
         if (views.isEmpty()) {
+            boolean writes = sights.stream()
+                    .flatMap(sight -> sight.availability().stream())
+                    .allMatch(now -> now.writer().isPresent());
             return sights.size() < 2
                     ? List.of()
-                    : List.of("%sall %d that answered agree: %s"
-                            .formatted(estate, sights.size(), sights.getFirst().view()));
+                    : List.of("%sall %d that answered agree: %s%s"
+                            .formatted(
+                                    estate,
+                                    sights.size(),
+                                    sights.getFirst().view(),
+                                    writes ? "" : ", but not all of them see a primary that accepts writes"));
         }
         List<String> lines = new ArrayList<>();
         lines.add(Words.bad(estate + "the cities don't agree who is primary:"));

@@ -7,6 +7,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentStatus;
 import dev.siaga.api.v1alpha1.ServiceSLO;
+import dev.siaga.rules.words.Availability;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,8 +34,13 @@ final class StatusText {
     static List<String> of(Sight sight, boolean wide, Instant now) {
         List<String> lines = new ArrayList<>(head(sight, now));
         lines.add("");
-        lines.addAll(cities(sight.policy(), sight.cities(), wide, now));
+        lines.addAll(cities(sight, wide, now));
         add(lines, incidents(sight.incidents(), now));
+        add(
+                lines,
+                OtherCities.of(List.of(new OtherCities.Report(
+                                sight.policy(), sight.outdated(now).isPresent())))
+                        .lines(now));
         add(lines, budgets(sight.levels()));
         return lines;
     }
@@ -54,18 +60,17 @@ final class StatusText {
         if (status == null) {
             return List.of("@|bold " + name + "|@   " + Words.bad("no operator has reported on it yet"));
         }
+        String primary = AvailabilityText.primary(status, sight.availability());
         List<String> lines = new ArrayList<>();
         lines.add("@|bold %s|@   %s   primary %s   epoch %s   permit %s"
                 .formatted(
                         name,
                         Words.level(status.level()),
-                        status.holder() == null ? Words.bad("none") : status.holder(),
+                        primary.equals(status.holder()) ? primary : Words.bad(primary),
                         Words.or(status.epoch()),
-                        permit(sight, now)));
+                        permit(sight)));
         sight.outdated(now).map(Words::bad).ifPresent(lines::add);
-        if (Boolean.TRUE.equals(policy.getSpec().paused())) {
-            lines.add(Words.warning("paused: no failover or switchover happens"));
-        }
+        lines.addAll(AvailabilityText.lines(policy, sight.availability()));
         Optional.ofNullable(status.levelReasons()).stream()
                 .flatMap(List::stream)
                 .forEach(reason -> lines.add("  " + Words.plain(reason)));
@@ -77,14 +82,17 @@ final class StatusText {
         return lines;
     }
 
-    private static String permit(Sight sight, Instant now) {
+    /** As of its reading: another context may have kept the command waiting for longer than a permit lasts. */
+    private static String permit(Sight sight) {
+        Instant now = sight.askedAt();
         return sight.permitUntil()
                 .map(until ->
                         until.isAfter(now) ? "for " + Words.span(Duration.between(now, until)) : Words.bad("ended"))
                 .orElse(Words.NOTHING);
     }
 
-    private static List<String> cities(FailoverPolicy policy, List<CityCluster> clusters, boolean wide, Instant now) {
+    private static List<String> cities(Sight sight, boolean wide, Instant now) {
+        FailoverPolicy policy = sight.policy();
         List<String> headings =
                 new ArrayList<>(List.of("CITY", "ROLE", "MEMBERS", "BEHIND", "SERVICES", "SEEN", "TROUBLE"));
         if (wide) {
@@ -92,21 +100,24 @@ final class StatusText {
         }
         var table = new Columns(headings);
         for (String name : policy.getSpec().cities()) {
-            Optional<CityCluster> found = clusters.stream()
+            Optional<CityCluster> found = sight.cities().stream()
                     .filter(city -> city.getMetadata().getName().equals(name))
                     .findFirst();
-            table.row(row(name, found, wide, now));
+            table.row(row(name, found, sight.availability(), wide, now));
         }
         Optional.ofNullable(policy.getSpec().witness())
                 .ifPresent(name -> table.row(witness(policy, name, headings.size())));
         return table.lines();
     }
 
-    private static List<String> row(String name, Optional<CityCluster> cluster, boolean wide, Instant now) {
+    private static List<String> row(
+            String name, Optional<CityCluster> cluster, Optional<Availability> estate, boolean wide, Instant now) {
         Optional<CityClusterStatus> status = cluster.map(CityCluster::getStatus);
         List<String> cells = new ArrayList<>(List.of(
                 name,
-                status.map(CityClusterStatus::role).map(Words::or).orElse(Words.NOTHING),
+                status.map(CityClusterStatus::role)
+                        .map(role -> role(role, estate))
+                        .orElse(Words.NOTHING),
                 status.map(CityClusterStatus::members).map(Words::or).orElse(Words.NOTHING),
                 status.map(StatusText::behind).orElse(Words.NOTHING),
                 status.map(StatusText::services).orElse(Words.NOTHING),
@@ -121,6 +132,16 @@ final class StatusText {
             cells.add(Words.or(status.map(CityClusterStatus::permitUntil).orElse(null)));
         }
         return cells;
+    }
+
+    /** A city's last heartbeat still says Primary when its writes have stopped, or when it is dead. */
+    private static String role(String said, Optional<Availability> estate) {
+        return estate.map(Availability::writes)
+                .filter(writes -> said.equals("Primary")
+                        && writes != Availability.Writes.ACCEPTED
+                        && writes != Availability.Writes.UNMANAGED)
+                .map(writes -> writes.stopped() ? "NotWriting" : "Unknown")
+                .orElse(said);
     }
 
     private static List<String> witness(FailoverPolicy policy, String name, int columns) {

@@ -64,7 +64,7 @@ class SightTest {
                 spec: {cities: [jakarta, bandung]}
                 status: {level: Normal, holder: jakarta, epoch: 3}
                 """, FailoverPolicy.class);
-        return new Sight("jakarta", Optional.empty(), policy, List.of(cities), List.of(), List.of());
+        return new Sight("jakarta", NOON, Optional.empty(), policy, List.of(cities), List.of(), List.of());
     }
 
     private static CityCluster city(String name, int minutesAgo) {

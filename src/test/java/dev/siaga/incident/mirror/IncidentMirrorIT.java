@@ -101,6 +101,26 @@ class IncidentMirrorIT {
     }
 
     @Test
+    void the_policy_lists_the_open_incidents_of_a_living_city_and_names_the_city_that_is_silent() {
+        city.declare("api-1", "SEV1", "respondWithin: 1h", "resolveWithin: 1h");
+        soon(() -> assertEquals("True Mirrored", city.condition("api-1", "Mirrored")));
+
+        kept("api-1", "surabaya", "surabaya");
+
+        soon(() -> {
+            var summary = sample.policies().withName("orders").get().getStatus().summary();
+            assertEquals(
+                    List.of("surabaya api-1 SEV1 Declared "
+                            + city.incident("api-1").get().getSpec().title()),
+                    summary.incidentsElsewhere().stream()
+                            .map(one ->
+                                    String.join(" ", one.city(), one.name(), one.severity(), one.phase(), one.title()))
+                            .toList());
+            assertEquals(List.of("bandung"), summary.incidentsUnknownIn());
+        });
+    }
+
+    @Test
     void an_open_incident_is_kept_at_the_quorum_until_it_is_over_or_deleted() {
         city.declare("api-1", "SEV2", "respondWithin: 1h", "resolveWithin: 1h");
         city.declare("api-2", "SEV4", "respondWithin: 1h", "resolveWithin: 1h");
