@@ -1,7 +1,7 @@
 #!/bin/sh
 # Patroni runs this in the place of pg_rewind: postgresql.bin_name.pg_rewind.
 #
-# - Before a rewind, keep-wal.py copies the WAL that the rewind would destroy.
+# - Before a rewind, keep-wal.py copies the WAL and the data that the rewind would destroy.
 # - It never rewinds from another database, such as an empty one after a reinstall.
 #
 # Patroni may delete the data when a rewind fails (remove_data_directory_on_rewind_failure). So whenever this script
@@ -49,11 +49,10 @@ done
 found=$(LC_ALL=C pg_rewind --version | sed -n 's/^[^0-9]*\([0-9]*\).*/\1/p')
 [ "$version" = '*' ] || [ "$found" = "$version" ] ||
   leave "they are of PostgreSQL $version, and pg_rewind is of $found: add the right folder to PATH"
-if [ $refused = 1 ]; then
-  [ -f "$keeper" ] || leave "keep-wal.py isn't beside this script"
-  exec python3 "$keeper" check --data "$data"
-fi
-if [ -z "$data" ] || [ -z "$source" ]; then exec pg_rewind "$@"; fi
+[ "${1:-}" != --version ] || exec pg_rewind --version
+[ -f "$keeper" ] || leave "keep-wal.py isn't beside this script: mount the whole ConfigMap siaga-guards"
+[ $refused = 0 ] || exec python3 "$keeper" check --data "$data"
+if [ -z "$data" ] || [ -z "$source" ]; then leave "it needs the arguments -D DATA --source-server CONNECTION"; fi
 
 own=$(LC_ALL=C pg_controldata "$data" | sed -n 's/^Database system identifier: *//p')
 [ -n "$own" ] || leave "their system identifier can't be read"
@@ -66,9 +65,5 @@ until other=$(PGCONNECT_TIMEOUT=10 psql -XAtw -d "$source" \
 done
 [ "$own" = "$other" ] || leave "they are of the database $own, and the source is $other"
 
-if [ -f "$keeper" ]; then
-  python3 "$keeper" keep --data "$data" --source "$source" || leave "keep-wal.py has failed"
-else
-  say "THE WAL IS NOT KEPT: keep-wal.py isn't beside this script"
-fi
+python3 "$keeper" keep --data "$data" --source "$source" || leave "keep-wal.py has failed"
 exec pg_rewind "$@"

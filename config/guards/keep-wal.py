@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Copies the WAL that a rewind would destroy, and reports the copy to Siaga. guard-rewind.sh runs it.
+"""Copies the WAL and the data that a rewind would destroy, and reports the copy to Siaga. guard-rewind.sh runs it.
 
 The copies lie beside the data folder, in siaga-kept-wal, for seven days. SIAGA_KEPT_WAL names another folder.
-If no copy can be made, the rewind waits until one can, or until Patroni's dynamic configuration allows it: siaga_rewind.
+WAL alone yields no rows, so a member that has commits of its own also keeps its data, in the format of pg_basebackup -Ft -z.
+If either copy can't be made, the rewind waits until one can, or until Patroni's dynamic configuration allows it: siaga_rewind.
 """
 from __future__ import annotations
 
@@ -11,6 +12,7 @@ import base64
 import fcntl
 import gzip
 import http.client
+import io
 import json
 import os
 import re
@@ -20,25 +22,40 @@ import ssl
 import struct
 import subprocess
 import sys
+import tarfile
 import tempfile
 import time
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, Callable, Iterator, NamedTuple
 
-VERSION = "2"
+VERSION = "3"
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 MEMBER = os.environ.get("POD_NAME") or socket.gethostname()
 KEPT_SECONDS = 7 * 24 * 3600
 DISK_SHARE = 0.1  # all copies together take no more of the disk than this, and leave as much free
 RETRY_SECONDS = 2
+LONGEST_PAUSE_SECONDS = 300
 SOURCE_SECONDS = 30  # after that the primary has probably moved, and Patroni must choose the source again
 REPORT_BYTES = 700_000  # a ConfigMap holds 1 MiB
+MOST_TABLES = 500  # in the totals of a report
+SHORT_LIST = 3  # the exit status of lost-transactions.py
+TRANSACTIONS = "transactions.json.gz"
+TOTALS = "totals.json"
+DATA_WANTED = "data-wanted"  # this file is in a copy until the data are kept, or until the rewind is allowed without them
 WAITING = "siaga.dev/rewind-waits"
 TIME = "%Y-%m-%dT%H:%M:%SZ"
 
 
 class NotKept(Exception):
     """Why no copy can be made now."""
+
+
+class DataNotKept(NotKept):
+    """Only the WAL is kept. An older backup and the WAL archive can take the place of the data."""
+
+    def __init__(self, why: str, first_commit: str | None) -> None:
+        super().__init__("the WAL is kept, but its rows can't be read without the data: " + why)
+        self.first_commit = first_commit
 
 
 class Start(NamedTuple):
@@ -103,24 +120,59 @@ def own_part(wal: Path, source: str) -> list[Start]:
     return [Start(own[common - 1].timeline, min(ends)), *own[common:]] if ends else []
 
 
-def segments(wal: Path, starts: list[Start]) -> list[Path]:
-    """Those with WAL from the fork on, and the one before. Empty if the WAL ends before the fork's segment."""
+def numbered(wal: Path) -> tuple[dict[Path, int], int]:
+    """The segments that have WAL, with their numbers, and the size of one."""
     numbers: dict[Path, int] = {}
     size = 1
     for file in wal.iterdir():
-        name = re.fullmatch(r"([0-9A-F]{8})([0-9A-F]{8})([0-9A-F]{8})(\.partial)?", file.name)
-        if name and int(name[1], 16) in [start.timeline for start in starts]:
+        name = re.fullmatch(r"[0-9A-F]{8}([0-9A-F]{8})([0-9A-F]{8})(\.partial)?", file.name)
+        if name:
             size = file.stat().st_size
-            address = (int(name[2], 16) << 32) + int(name[3], 16) * size
+            address = (int(name[1], 16) << 32) + int(name[2], 16) * size
             with file.open("rb") as segment:
                 # A recycled segment has its next name, but its old address.
                 if segment.read(16)[8:] == struct.pack("=Q", address):
                     numbers[file] = address // size
+    return numbers, size
+
+
+def segments(wal: Path, starts: list[Start]) -> list[Path]:
+    """Those with WAL from the fork on, the one before, and those that the archive lacks. Empty if the WAL ends before the fork's segment."""
+    every, size = numbered(wal)
+    numbers = {file: number for file, number in every.items() if int(file.name[:8], 16) in [start.timeline for start in starts]}
     fork = starts[0].position // size
     later = {number for number in numbers.values() if number >= fork}
     if later and len(later) != max(later) - fork + 1:
         raise NotKept("a part of the WAL after %s is removed already" % str(starts[0]))
-    return sorted(file for file, number in numbers.items() if later and number >= fork - 1)
+    return sorted(file for file in every
+                  if later and (numbers.get(file, -2) >= fork - 1 or (wal / "archive_status" / (file.name + ".ready")).exists()))
+
+
+def control_position(data: Path, field: str) -> int:
+    found = re.search(re.escape(field) + r": +([0-9A-F]+)/([0-9A-F]+)", output("pg_controldata", str(data)))
+    if not found:
+        raise NotKept("pg_controldata doesn't show: " + field)
+    return int(found[1], 16) << 32 | int(found[2], 16)
+
+
+def data_files(data: Path) -> Iterator[Path]:
+    """Without the WAL. It follows the links of tablespaces, so that a restored copy never points at the member's own files."""
+    def fail(error: OSError) -> None:
+        raise error
+
+    for folder, folders, files in os.walk(data, onerror=fail, followlinks=True):
+        yield from (Path(folder, name) for name in folders + files if name not in ("postmaster.pid", "lost+found"))
+        folders[:] = [name for name in folders if name not in ("pg_wal", "lost+found")]
+
+
+def pack(archive: Path, files: Iterator[tuple[Path, str]], require_room: Callable[[int], None]) -> None:
+    with tarfile.open(archive, "w:gz", compresslevel=1, dereference=True) as tar:
+        for file, name in files:
+            size = file.stat().st_size
+            if size > 1 << 20:
+                require_room(size)
+            tar.add(file, name, recursive=False)
+    flush(archive)
 
 
 def flush(path: Path) -> None:
@@ -131,14 +183,41 @@ def flush(path: Path) -> None:
         os.close(descriptor)
 
 
-def summary(transactions: list[dict[str, Any]]) -> dict[str, Any]:
+def listed(file: Path) -> Iterator[str]:
+    """The transactions of a list, one at a time, as JSON."""
+    with gzip.open(file, "rt") as lines:
+        yield from (line.rstrip(",\n") for line in lines if line.startswith("{"))
+
+
+def totals(transactions: Iterator[str], complete: bool) -> dict[str, Any]:
     tables: dict[str, dict[str, Any]] = {}
-    for table in (table for transaction in transactions for table in transaction["tables"]):
-        total = tables.setdefault(table["name"], {"name": table["name"], "inserted": 0, "updated": 0, "deleted": 0})
-        for change in ("inserted", "updated", "deleted"):
-            total[change] += table[change]
+    count, first, all_rows = 0, None, complete
+    for transaction in map(json.loads, transactions):
+        count += 1
+        first = first or transaction["committedAt"]
+        all_rows = all_rows and "atLeast" not in transaction
+        for table in transaction["tables"]:
+            total = tables.setdefault(table["name"], {"name": table["name"], "inserted": 0, "updated": 0, "deleted": 0})
+            for change in ("inserted", "updated", "deleted"):
+                total[change] += table[change]
     most = sorted(tables.values(), key=lambda table: -int(table["inserted"] + table["updated"] + table["deleted"]))
-    return {"transactions": len(transactions), "tables": most[:5]}
+    return {"transactions" if complete else "transactionsAtLeast": count, "firstCommit": first, "allRows": all_rows,
+            "tableCount": len(most), "tables": most[:MOST_TABLES]}
+
+
+def beginning(file: Path) -> bytes:
+    """As much of a list as a ConfigMap has room for."""
+    if file.stat().st_size <= REPORT_BYTES:
+        return file.read_bytes()
+    packed = io.BytesIO()
+    with gzip.open(packed, "wt") as text:
+        text.write("[")
+        for index, transaction in enumerate(listed(file)):
+            if packed.tell() > REPORT_BYTES:
+                break
+            text.write(("," if index else "") + transaction)
+        text.write("]")
+    return packed.getvalue()
 
 
 class Copies:
@@ -173,8 +252,40 @@ class Copies:
 
     def keep(self, starts: list[Start], source: str) -> None:
         target = self.folder / ("%d-%x" % starts[0])
-        if (target / "copy.json").exists():
-            return  # an earlier rewind may have overwritten a part of the WAL since
+        if not (target / "copy.json").exists():  # otherwise an earlier rewind may have overwritten a part of the WAL since
+            self.keep_wal(target, starts, source)
+        if (target / DATA_WANTED).exists():
+            self.keep_data(target)
+
+    def keep_data(self, target: Path) -> None:
+        """PostgreSQL doesn't run now, so the files are consistent with the WAL since their last checkpoint."""
+        base, wal = target / "base.tar.gz", target / "pg_wal.tar.gz"
+        try:
+            base.unlink(missing_ok=True)
+            wal.unlink(missing_ok=True)
+            self.require_room(sum(file.stat().st_size for file in data_files(self.data)))
+            numbers, size = numbered(self.data / "pg_wal")
+            redo = control_position(self.data, "REDO location") // size
+            needed = [file for file, number in numbers.items() if number >= redo] + list(self.data.glob("pg_wal/*.history"))
+            pack(wal, ((file, file.name.replace(".partial", "")) for file in sorted(needed, reverse=True)), self.require_room)
+            pack(base, ((file, str(file.relative_to(self.data))) for file in data_files(self.data)), self.require_room)
+        except (NotKept, OSError) as failure:
+            base.unlink(missing_ok=True)
+            wal.unlink(missing_ok=True)
+            raise DataNotKept(str(failure), json.loads((target / "copy.json").read_text()).get("firstCommit")) from failure
+        flush(target)
+        (target / DATA_WANTED).unlink()
+        flush(target)
+        say("the data are kept in %s" % target)
+
+    def forgo_data(self) -> None:
+        """After a rewind has begun, the data no longer fit the kept WAL."""
+        for wanted in self.folder.glob("*/" + DATA_WANTED):
+            for file in [*wanted.parent.glob("*.tar.gz"), wanted]:
+                file.unlink()
+            flush(wanted.parent)
+
+    def keep_wal(self, target: Path, starts: list[Start], source: str) -> None:
         wal = self.data / "pg_wal"
         files = segments(wal, starts)
         if not files:
@@ -191,6 +302,8 @@ class Copies:
             copy = {"folder": str(target), "fork": str(starts[0]), "timeline": starts[-1].timeline,
                     "createdAt": time.strftime(TIME, time.gmtime(now)), "expiresAt": time.strftime(TIME, time.gmtime(now + KEPT_SECONDS)),
                     **self.list_transactions(target, starts, source)}
+            if copy.get("transactions") != 0:
+                (target / DATA_WANTED).touch()
             (target / "copy.new").write_text(json.dumps(copy))
             flush(target / "copy.new")
             (target / "copy.new").rename(target / "copy.json")
@@ -201,29 +314,32 @@ class Copies:
             raise
         say("the WAL from %s on is kept in %s" % (starts[0], target))
 
-    @staticmethod
-    def list_transactions(target: Path, starts: list[Start], source: str) -> dict[str, Any]:
+    def list_transactions(self, target: Path, starts: list[Start], source: str) -> dict[str, Any]:
         """The copy is good without this list, so a failure only leaves the transactions unknown."""
-        try:
-            listed = output(sys.executable, str(Path(__file__).with_name("lost-transactions.py")), str(target), *map(str, starts), "--source", source)
-        except NotKept as failure:
-            say(str(failure))
+        end = max(control_position(self.data, "Latest checkpoint location") + 1, control_position(self.data, "Minimum recovery ending location"))
+        command = [sys.executable, str(Path(__file__).with_name("lost-transactions.py")), str(target), *map(str, starts),
+                   "--source", source, "--reaches", "%X/%X" % divmod(end, 1 << 32)]
+        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE) as lister, gzip.open(target / TRANSACTIONS, "wb") as file:
+            file.writelines(lister.stdout or ())
+        if lister.returncode not in (0, SHORT_LIST):
+            say("lost-transactions.py has failed")
+            (target / TRANSACTIONS).unlink()
             return {}
-        (target / "transactions.json.gz").write_bytes(gzip.compress(listed.encode()))
-        return summary(json.loads(listed))
+        found = totals(listed(target / TRANSACTIONS), lister.returncode == 0)
+        (target / TOTALS).write_text(json.dumps(found))
+        flush(target / TRANSACTIONS)
+        flush(target / TOTALS)
+        return {**found, "tables": found["tables"][:5]}
 
     def upload(self) -> bool:
         """Puts each list into a ConfigMap, for kubectl siaga lost. Answers False while the API server doesn't answer."""
         for copy in self.all():
             target = self.folder / Path(copy["folder"]).name
-            if copy.get("transactions") and "report" not in copy:
-                packed = (target / "transactions.json.gz").read_bytes()
-                while len(packed) > REPORT_BYTES:
-                    listed = json.loads(gzip.decompress(packed))
-                    packed = gzip.compress(json.dumps(listed[:len(listed) // 2]).encode())
+            if (copy.get("transactions") or copy.get("transactionsAtLeast")) and "report" not in copy:
                 name = "%s-lost-%s" % (MEMBER, target.name)
                 status = kubernetes("POST", "configmaps", {"metadata": {"name": name, "labels": {"siaga.dev/lost-transactions": "true"}},
-                                                           "binaryData": {"transactions.json.gz": base64.b64encode(packed).decode()}})
+                                                           "data": {file.name: file.read_text() for file in target.glob(TOTALS)},
+                                                           "binaryData": {TRANSACTIONS: base64.b64encode(beginning(target / TRANSACTIONS)).decode()}})
                 if status == 0:
                     return False
                 if status in (201, 409):
@@ -253,22 +369,30 @@ def keep_or_wait(copies: Copies, source: str) -> None:
     reported = False
     answered = time.monotonic()
     while not allowed(copies.data, rewind):
+        began = time.monotonic()
         try:
             starts = own_part(copies.data / "pg_wal", source)
             if starts:
                 copies.keep(starts, source)
             return
         except (NotKept, OSError) as failure:
+            pause = float(RETRY_SECONDS)
             if answers(source):
                 answered = time.monotonic()
+                pause = max(pause, min(10 * (answered - began), LONGEST_PAUSE_SECONDS))  # a copy that fails late must not keep the disk busy
                 if str(failure) != told:
                     say("the rewind waits: %s. To go on without a copy: patronictl edit-config --set siaga_rewind=%s" % (failure, rewind))
                 if str(failure) != told or not reported:
                     told = str(failure)
-                    reported = annotate({WAITING: json.dumps({"id": rewind, "why": told})})
+                    first_commit = failure.first_commit if isinstance(failure, DataNotKept) else None
+                    reported = copies.publish({WAITING: json.dumps({"id": rewind, "why": told, "firstCommit": first_commit})})
+                    pause = pause if reported else RETRY_SECONDS
             elif time.monotonic() - answered > SOURCE_SECONDS:
                 sys.exit("keep-wal: the source doesn't answer")
-            time.sleep(RETRY_SECONDS)
+            again = time.monotonic() + pause
+            while time.monotonic() < again and not allowed(copies.data, rewind):
+                time.sleep(RETRY_SECONDS)
+    copies.forgo_data()
 
 
 def keep(copies: Copies, source: str) -> None:

@@ -7,6 +7,9 @@ import dev.siaga.operator.DurationText;
 import dev.siaga.operator.Refusal;
 import dev.siaga.rules.watch.Backups;
 import dev.siaga.rules.watch.Finding;
+import dev.siaga.rules.watch.Measured;
+import dev.siaga.rules.watch.Reason;
+import dev.siaga.rules.watch.RecoveryWindow;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -30,17 +33,31 @@ class BackupWatcher implements Watcher {
     public void look(EstateRuntime estate, CityClusterSpec city) {
         String namespace = estate.key().namespace();
         Instant now = Instant.now();
-        estate.affairs()
-                .backedUp(Optional.ofNullable(city.backups())
-                        .map(wanted -> Backups.both(
-                                full(namespace, wanted, now),
-                                Optional.ofNullable(wanted.wal()).map(wal -> wal(namespace, wal, now)))));
+        Optional<CityBackups> wanted = Optional.ofNullable(city.backups());
+        Optional<Seen> full = wanted.map(backups -> full(namespace, backups, now));
+        Optional<Seen> wal = wanted.map(CityBackups::wal).map(archive -> wal(namespace, archive, now));
+        estate.affairs().backedUp(full.map(seen -> Backups.both(seen.finding(), wal.map(Seen::finding))));
+        estate.affairs().storage().recoveryWindow(full.flatMap(backup -> wal.flatMap(backup::with)));
     }
 
-    private Finding full(String namespace, CityBackups wanted, Instant now) {
+    /** @param last empty if it isn't known, or makes no sense */
+    private record Seen(Backups backups, Finding finding, Optional<Instant> last) {
+        Seen {
+            last = last.filter(_ -> finding.reason() == Reason.FRESH || finding.reason() == Reason.STALE);
+        }
+
+        Optional<RecoveryWindow> with(Seen wal) {
+            return last.flatMap(backup -> wal.last()
+                    .map(archived -> new RecoveryWindow(
+                            backup, backups.maxAge(), archived, wal.backups().maxAge())));
+        }
+    }
+
+    private Seen full(String namespace, CityBackups wanted, Instant now) {
         Backups backups = new Backups("full backup", DurationText.parse("spec.backups.maxAge", wanted.maxAge()));
         return wanted.cronJob() == null
-                ? backups.judge(
+                ? measured(
+                        backups,
                         values.of(
                                 namespace,
                                 wanted.metric().prometheus(),
@@ -50,30 +67,45 @@ class BackupWatcher implements Watcher {
                 : job(namespace, wanted.cronJob(), backups, now);
     }
 
-    private Finding wal(String namespace, CityBackups.Wal wanted, Instant now) {
-        return new Backups("archived WAL", DurationText.parse("spec.backups.wal.maxAge", wanted.maxAge()))
-                .judge(values.of(namespace, wanted.prometheus(), wanted.query(), now), now);
+    private Seen wal(String namespace, CityBackups.Wal wanted, Instant now) {
+        return measured(
+                new Backups("archived WAL", DurationText.parse("spec.backups.wal.maxAge", wanted.maxAge())),
+                values.of(namespace, wanted.prometheus(), wanted.query(), now),
+                now);
     }
 
-    private Finding job(String namespace, String name, Backups backups, Instant now) {
+    private static Seen measured(Backups backups, Measured seconds, Instant now) {
+        return new Seen(backups, backups.judge(seconds, now), Backups.instant(seconds));
+    }
+
+    private Seen job(String namespace, String name, Backups backups, Instant now) {
         try {
-            return Optional.ofNullable(client.batch()
-                            .v1()
-                            .cronjobs()
-                            .inNamespace(namespace)
-                            .withName(name)
-                            .get())
-                    .map(job -> judge(job, backups, now))
-                    .orElseGet(() -> backups.unknown("there is no CronJob %s in this namespace".formatted(name)));
+            CronJob job = client.batch()
+                    .v1()
+                    .cronjobs()
+                    .inNamespace(namespace)
+                    .withName(name)
+                    .get();
+            return job == null
+                    ? unknown(backups, "there is no CronJob %s in this namespace".formatted(name))
+                    : new Seen(backups, judge(job, backups, now), lastSuccess(job));
         } catch (KubernetesClientException e) {
-            return backups.unknown("the CronJob %s can't be read: %s".formatted(name, Refusal.words(e)));
+            return unknown(backups, "the CronJob %s can't be read: %s".formatted(name, Refusal.words(e)));
         }
     }
 
-    static Finding judge(CronJob job, Backups backups, Instant now) {
+    private static Seen unknown(Backups backups, String why) {
+        return new Seen(backups, backups.unknown(why), Optional.empty());
+    }
+
+    private static Optional<Instant> lastSuccess(CronJob job) {
         return Optional.ofNullable(job.getStatus())
                 .map(CronJobStatus::getLastSuccessfulTime)
-                .map(Instant::parse)
+                .map(Instant::parse);
+    }
+
+    static Finding judge(CronJob job, Backups backups, Instant now) {
+        return lastSuccess(job)
                 .map(last -> backups.judge(last, now))
                 .orElseGet(() -> backups.never(Instant.parse(job.getMetadata().getCreationTimestamp()), now));
     }

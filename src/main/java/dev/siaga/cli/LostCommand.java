@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "lost",
         description = {
-            "List the transactions that only the old primary had committed when a failover replaced it.",
+            "List the transactions that only the old primary had committed when a failover replaced it, after their totals by table.",
             "They are read from the WAL that its city kept before the rewind: name that city's context, or --contexts."
         })
 final class LostCommand extends EstateCommand implements Runnable {
@@ -39,26 +39,27 @@ final class LostCommand extends EstateCommand implements Runnable {
                 .filter(one -> epoch.map(one.epoch()::equals).orElseGet(() -> failover(one)))
                 .max(Comparator.comparing(FailoverPolicyStatus.Move::epoch));
         Optional<Long> wanted = epoch.or(() -> move.map(FailoverPolicyStatus.Move::epoch));
-        Optional<KeptCopy> best = statuses.stream()
+        List<KeptCopy> copies = statuses.stream()
                 .flatMap(status -> Stream.ofNullable(status.copies()))
                 .flatMap(List::stream)
                 .filter(copy -> copy.kind().equals(KeptCopy.WAL)
                         && wanted.filter(number -> number.equals(copy.epoch())).isPresent())
-                .max(Comparator.comparing(copy -> Objects.requireNonNullElse(copy.transactions(), -1L)));
+                .toList();
+        Optional<KeptCopy> best = copies.stream()
+                .max(Comparator.comparing((KeptCopy copy) -> copy.report() != null)
+                        .thenComparing(copy -> Objects.requireNonNullElse(copy.transactions(), -1L)));
         if (best.isEmpty()) {
             Connection.requireAll(answers);
             nothingKept(move);
             return;
         }
-        // A standby's copy may have only a part of what the old primary had.
-        if (move.map(FailoverPolicyStatus.Move::lostTransactions)
-                .filter(all -> all.equals(best.get().transactions()))
-                .isEmpty()) {
+        boolean whole = move.filter(known -> hasAll(best.get(), copies, known)).isPresent();
+        if (!whole) {
             output().warn(
-                            "the old primary's city hasn't reported this number of transactions: its own copy may have more");
+                            "this copy may have only a part of what the old primary had: name its city's context, and see kubectl siaga discard");
         }
         List<Connection.Answer<Optional<LostTransactions>>> lists =
-                connection().everywhere(cluster -> listed(cluster, best.get()));
+                connection().everywhere(cluster -> listed(cluster, best.get(), whole));
         Optional<LostTransactions> lost =
                 Connection.results(lists).stream().flatMap(Optional::stream).findFirst();
         if (lost.isEmpty()) {
@@ -67,11 +68,18 @@ final class LostCommand extends EstateCommand implements Runnable {
         lost.ifPresentOrElse(found -> output().structured(found.json(), found::lines), () -> nothingKept(move));
     }
 
-    private Optional<LostTransactions> listed(Cluster cluster, KeptCopy copy) {
+    /** A standby's copy may have only a part. The history has a number only if the old primary's city vouches for it. */
+    private static boolean hasAll(KeptCopy best, List<KeptCopy> copies, FailoverPolicyStatus.Move move) {
+        return best.transactions() != null
+                && best.transactions().equals(move.lostTransactions())
+                && copies.stream().allMatch(copy -> copy.transactions() != null);
+    }
+
+    private Optional<LostTransactions> listed(Cluster cluster, KeptCopy copy, boolean whole) {
         return Optional.ofNullable(cluster.meant(FailoverPolicy.class, estate()).getStatus())
                 .map(FailoverPolicyStatus::copies)
                 .filter(copies -> copies.contains(copy))
-                .map(_ -> LostTransactions.read(cluster, copy));
+                .map(_ -> LostTransactions.read(cluster, copy, whole));
     }
 
     private static boolean failover(FailoverPolicyStatus.Move move) {
@@ -90,7 +98,8 @@ final class LostCommand extends EstateCommand implements Runnable {
                             .formatted(move.epoch(), move.from()));
         }
         output().structured(
-                        new LostTransactions(move.epoch(), null, null, null, null, null, 0, List.of()).json(),
+                        new LostTransactions(move.epoch(), null, null, null, null, null, LostTotals.NOTHING, List.of())
+                                .json(),
                         () -> List.of("epoch %d lost no transaction".formatted(move.epoch())));
     }
 }

@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 /**
  * The transactions that only an old primary had committed, as its guard has listed them from the kept WAL.
  *
- * @param count how many there are. A ConfigMap may have room only for the first of them
+ * @param transactions a ConfigMap may have room only for the first of them
  */
 record LostTransactions(
         Long epoch,
@@ -27,22 +27,27 @@ record LostTransactions(
         String folder,
         Long timeline,
         String expiresAt,
-        long count,
+        LostTotals totals,
         List<Transaction> transactions) {
     static final String FILE = "transactions.json.gz";
     private static final int LONGEST = 64 << 20;
 
-    record Transaction(long xid, String committedAt, List<Table> tables) {
+    /** @param atLeast whether it may have changed more rows before the WAL that was read */
+    record Transaction(long xid, String committedAt, List<Table> tables, boolean atLeast) {
         static Transaction of(JsonNode listed) {
             return new Transaction(
                     listed.path("xid").asLong(),
                     listed.path("committedAt").asText(),
-                    listed.path("tables").valueStream().map(Table::of).toList());
+                    listed.path("tables").valueStream().map(Table::of).toList(),
+                    listed.path("atLeast").asBoolean());
         }
 
         ObjectNode json() {
-            ObjectNode json =
-                    JsonNodeFactory.instance.objectNode().put("xid", xid).put("committedAt", committedAt);
+            ObjectNode json = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("xid", xid)
+                    .put("committedAt", committedAt)
+                    .put("atLeast", atLeast);
             json.putArray("tables").addAll(tables.stream().map(Table::json).toList());
             return json;
         }
@@ -67,22 +72,18 @@ record LostTransactions(
         }
     }
 
-    static LostTransactions read(Cluster cluster, KeptCopy copy) {
-        String where = "%s in the Pod %s".formatted(copy.name(), copy.member());
-        if (copy.transactions() == null) {
-            throw new Problem(
-                    "the WAL is kept in %s, but the guard script couldn't read it: run lost-transactions.py there"
-                            .formatted(where));
-        }
-        List<Transaction> listed = copy.transactions() == 0
+    /** @param whole whether the copy is known to have all that the old primary had */
+    static LostTransactions read(Cluster cluster, KeptCopy copy, boolean whole) {
+        Optional<ConfigMap> report =
+                Optional.ofNullable(copy.report()).flatMap(name -> cluster.find(ConfigMap.class, name));
+        List<Transaction> listed = Long.valueOf(0).equals(copy.transactions())
                 ? List.of()
-                : Optional.ofNullable(copy.report())
-                        .flatMap(name -> cluster.find(ConfigMap.class, name))
-                        .map(report -> report.getBinaryData().get(FILE))
+                : report.map(found -> found.getBinaryData().get(FILE))
                         .map(LostTransactions::unpack)
-                        .orElseThrow(() -> new Problem(
-                                "%d transactions are listed in the file %s of %s, but in no ConfigMap: read that file, and let the Pod's account create ConfigMaps"
-                                        .formatted(copy.transactions(), FILE, where)));
+                        .orElseThrow(() -> unlisted(copy));
+        LostTotals totals = report.map(found -> found.getData().get(LostTotals.FILE))
+                .map(LostTotals::parse)
+                .orElseGet(() -> LostTotals.of(listed, Optional.ofNullable(copy.transactions())));
         return new LostTransactions(
                 copy.epoch(),
                 cluster.context(),
@@ -90,8 +91,18 @@ record LostTransactions(
                 copy.name(),
                 copy.timeline(),
                 copy.expiresAt(),
-                copy.transactions(),
+                whole ? totals : totals.asLowerBound(),
                 listed);
+    }
+
+    private static Problem unlisted(KeptCopy copy) {
+        String where = "%s in the Pod %s".formatted(copy.name(), copy.member());
+        return new Problem(
+                copy.transactions() == null
+                        ? "the WAL is kept in %s, but the guard script couldn't read it: run lost-transactions.py there"
+                                .formatted(where)
+                        : "%d transactions are listed in the file %s of %s, but in no ConfigMap: read that file, and let the Pod's account create ConfigMaps"
+                                .formatted(copy.transactions(), FILE, where));
     }
 
     static List<Transaction> unpack(String base64) {
@@ -118,7 +129,7 @@ record LostTransactions(
                 .put("folder", folder)
                 .put("timeline", timeline)
                 .put("expiresAt", expiresAt)
-                .put("count", count);
+                .setAll(totals.json());
         json.putArray("transactions")
                 .addAll(transactions.stream().map(Transaction::json).toList());
         return json;
@@ -130,8 +141,10 @@ record LostTransactions(
                 .formatted(
                         Words.plain(member),
                         context,
-                        Words.count(count, "transaction"),
+                        (totals.allTransactions() ? "" : "at least ") + Words.count(totals.count(), "transaction"),
                         epoch == null ? "" : " of epoch " + epoch));
+        lines.addAll(totals.lines());
+        lines.add("");
         var table = new Columns("XID", "COMMITTED", "TABLE", "INSERTED", "UPDATED", "DELETED");
         for (Transaction one : transactions) {
             for (Table changed : one.tables().isEmpty() ? List.of(new Table(null, 0, 0, 0)) : one.tables()) {
@@ -139,14 +152,15 @@ record LostTransactions(
                         Words.or(one.xid()),
                         Words.or(one.committedAt()),
                         Words.or(changed.name()),
-                        Words.or(changed.inserted()),
-                        Words.or(changed.updated()),
-                        Words.or(changed.deleted()));
+                        LostTotals.rows(changed.inserted(), !one.atLeast()),
+                        LostTotals.rows(changed.updated(), !one.atLeast()),
+                        LostTotals.rows(changed.deleted(), !one.atLeast()));
             }
         }
         lines.addAll(table.lines());
-        if (transactions.size() < count) {
-            lines.add("These are the first %d. The file %s of the copy has all.".formatted(transactions.size(), FILE));
+        if (transactions.size() < totals.count()) {
+            lines.add("These are the first %d. The file %s of the copy has the others."
+                    .formatted(transactions.size(), FILE));
         }
         lines.add("The WAL of timeline %s is kept in %s until %s."
                 .formatted(Words.or(timeline), Words.plain(folder), Words.or(expiresAt)));

@@ -3,6 +3,7 @@ package dev.siaga.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.city.Membership;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodAntiAffinity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +70,7 @@ final class PatroniObjects {
                     on(config.path("synchronous_mode"))
                             || config.path("synchronous_mode").asText().equals("quorum"),
                     on(postgresql.path("use_pg_rewind")),
-                    failedRewind(postgresql),
+                    failedRewind(json, postgresql),
                     on(postgresql.path("parameters").path("wal_log_hints")),
                     SlotFacts.of(config));
         } catch (JsonProcessingException e) {
@@ -77,9 +79,11 @@ final class PatroniObjects {
     }
 
     /** Patroni deletes after a failed rewind by either setting. */
-    private static Facts.FailedRewind failedRewind(JsonNode postgresql) {
-        if (!on(postgresql.path("remove_data_directory_on_rewind_failure"))
-                && !on(postgresql.path("remove_data_directory_on_diverged_timelines"))) {
+    private static Facts.FailedRewind failedRewind(String json, JsonNode postgresql) {
+        if (GuardReport.deletesUnguarded(json.getBytes(StandardCharsets.UTF_8))) {
+            return Facts.FailedRewind.UNGUARDED;
+        }
+        if (!on(postgresql.path("remove_data_directory_on_rewind_failure"))) {
             return Facts.FailedRewind.KEPT;
         }
         return postgresql.path("bin_name").path("pg_rewind").asText().contains("guard-rewind")

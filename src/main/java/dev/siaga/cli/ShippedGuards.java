@@ -67,7 +67,7 @@ final class ShippedGuards {
                 .filter(installed -> !files().equals(installed.getData()))
                 .isPresent();
         List<String> unproven = pods.stream()
-                .filter(pod -> !GuardReport.keepsWal(pod.getMetadata().getAnnotations()))
+                .filter(pod -> !GuardReport.keepsCopy(pod.getMetadata().getAnnotations()))
                 .map(pod -> pod.getMetadata().getName())
                 .toList();
         List<String> unmounted = pods.stream()

@@ -25,11 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps the data of a claim that is to be deleted: in its volume if that is retained, and else in a VolumeSnapshot. */
+/** Keeps the data of a claim that is to be deleted or overwritten: in its volume if that is retained, and else in a VolumeSnapshot. */
 public final class VolumeCopies {
     private static final Duration KEPT = Duration.ofDays(7);
 
-    /** A snapshot controller reports on a new VolumeSnapshot long before this. */
+    /** A storage driver begins a new VolumeSnapshot long before this. */
     private static final Duration UNANSWERED = Duration.ofMinutes(2);
 
     private static final String GROUP = "snapshot.storage.k8s.io";
@@ -57,13 +57,33 @@ public final class VolumeCopies {
             }
             return Copy.ASSURED;
         }
+        Copy copy = snapshot(estate, member, claim, Long.toString(epoch(estate)), make);
+        return copy instanceof Copy.Impossible(String why)
+                ? new Copy.Impossible(
+                        "the volume of %s isn't retained, and %s. To keep it, set its persistentVolumeReclaimPolicy to Retain"
+                                .formatted(name, why))
+                : copy;
+    }
+
+    /**
+     * The only copy that outlives an act which overwrites the volume.
+     *
+     * @param occasion part of the snapshot's name, so that an earlier snapshot of the claim isn't taken for this one
+     */
+    public Copy snapshot(
+            EstateRuntime estate, String member, PersistentVolumeClaim claim, String occasion, boolean make) {
         try {
-            return snapshot(estate, member, claim, make);
+            return named(
+                    estate,
+                    member,
+                    claim,
+                    "siaga-%s-%s".formatted(occasion, claim.getMetadata().getUid()),
+                    make);
         } catch (KubernetesClientException e) {
-            String why = e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-                    ? "this cluster has no VolumeSnapshots"
-                    : "its VolumeSnapshot is refused (%s)".formatted(Refusal.words(e));
-            return impossible(name, why);
+            return new Copy.Impossible(
+                    e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                            ? "this cluster has no VolumeSnapshots"
+                            : "its VolumeSnapshot is refused (%s)".formatted(Refusal.words(e)));
         }
     }
 
@@ -76,9 +96,8 @@ public final class VolumeCopies {
                 .isPresent();
     }
 
-    private Copy snapshot(EstateRuntime estate, String member, PersistentVolumeClaim claim, boolean make) {
+    private Copy named(EstateRuntime estate, String member, PersistentVolumeClaim claim, String name, boolean make) {
         String claimName = claim.getMetadata().getName();
-        String name = "siaga-%d-%s".formatted(epoch(estate), claim.getMetadata().getUid());
         Copy pending = new Copy.Pending("a VolumeSnapshot of " + claimName);
         GenericKubernetesResource snapshot = snapshots(estate).withName(name).get();
         if (snapshot == null && !make) {
@@ -92,27 +111,21 @@ public final class VolumeCopies {
         note(estate, KeptCopy.SNAPSHOT, name, member, created, Optional.of(created.plus(KEPT)));
         if (snapshot.isMarkedForDeletion()
                 || !claimName.equals(snapshot.get("spec", "source", "persistentVolumeClaimName"))) {
-            return impossible(
-                    claimName, "the VolumeSnapshot %s is being deleted, or is of another PVC".formatted(name));
+            return new Copy.Impossible("the VolumeSnapshot %s is being deleted, or is of another PVC".formatted(name));
         }
         if (Boolean.TRUE.equals(snapshot.get("status", "readyToUse"))) {
             return Copy.ASSURED;
         }
         Object error = snapshot.get("status", "error", "message");
         if (error != null) {
-            return impossible(
-                    claimName, "its VolumeSnapshot has failed (%s)".formatted(Shortened.to(300, error.toString())));
+            return new Copy.Impossible(
+                    "its VolumeSnapshot has failed so far (%s)".formatted(Shortened.to(300, error.toString())));
         }
-        return snapshot.get("status") == null
+        // The controller writes a status also if the driver makes no snapshots. Only the driver gives the time.
+        return snapshot.get("status", "creationTime") == null
                         && created.plus(UNANSWERED).isBefore(estate.clock().now())
-                ? impossible(claimName, "no controller makes its VolumeSnapshot")
+                ? new Copy.Impossible("no controller or storage driver has begun its VolumeSnapshot")
                 : pending;
-    }
-
-    private static Copy impossible(String claim, String why) {
-        return new Copy.Impossible(
-                "the volume of %s isn't retained, and %s. To keep it, set its persistentVolumeReclaimPolicy to Retain"
-                        .formatted(claim, why));
     }
 
     private static GenericKubernetesResource wanted(EstateRuntime estate, String name, String claim) {

@@ -3,12 +3,14 @@ package dev.siaga.estate;
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Storage;
+import dev.siaga.rules.watch.RecoveryWindow;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** What this replica knows of the own city's volumes and guards, and the copies that were kept there. */
@@ -18,6 +20,17 @@ public final class StorageState {
 
     /** A status or a Pod that is behind must not bring these back. */
     private final Set<String> gone = new HashSet<>();
+
+    private volatile Optional<RecoveryWindow> recoveryWindow = Optional.empty();
+
+    /** Empty unless both a full backup and the WAL archive are watched, and were measured. */
+    public Optional<RecoveryWindow> recoveryWindow() {
+        return recoveryWindow;
+    }
+
+    public void recoveryWindow(Optional<RecoveryWindow> measured) {
+        recoveryWindow = measured;
+    }
 
     public Storage known() {
         return known;

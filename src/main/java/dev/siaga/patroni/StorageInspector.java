@@ -9,9 +9,12 @@ import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Storage.Copy;
 import dev.siaga.rules.failover.model.Storage.Inspection;
+import dev.siaga.rules.failover.model.Storage.WaitingRewind;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,7 +42,9 @@ public class StorageInspector {
                 .filter(pod -> discard.members().contains(name(pod)))
                 .toList();
         return switch (discard.kind()) {
-            case REWIND, REWIND_WITHOUT_COPY -> Inspection.of(guarded(city, named));
+            case REWIND -> Inspection.of(orSnapshots(estate, discard, named, guarded(city, named), make));
+            case REWIND_WITHOUT_COPY ->
+                Inspection.of(orSnapshots(estate, discard, named, backedUp(estate, discard), make));
             case DELETE_CLAIMS -> {
                 DataClaims.Found found = claims.of(city, all, discard.olderThan());
                 yield new Inspection(
@@ -66,23 +71,67 @@ public class StorageInspector {
         };
     }
 
-    /** A Pod has the annotation only after the guards have really run in it. */
+    /** A guard either makes a copy from which rows can be read, or waits. A Pod has the annotation only after the guards have really run in it. */
     private Copy guarded(LocalCity city, List<Pod> pods) {
-        boolean configured =
-                notes.configuration(city).filter(GuardReport::configured).isPresent();
-        List<String> unguarded = pods.stream()
-                .filter(pod -> !GuardReport.keepsWal(pod.getMetadata().getAnnotations()))
-                .map(StorageInspector::name)
-                .toList();
-        if (!configured) {
+        Optional<byte[]> config = notes.configuration(city);
+        if (config.filter(GuardReport::configured).isEmpty()) {
             return new Copy.Impossible(
                     "postgresql.bin_name.pg_rewind in Patroni's dynamic configuration isn't guard-rewind.sh. kubectl siaga doctor says how to install the guard scripts");
         }
+        if (GuardReport.deletesUnguarded(config.get())) {
+            return new Copy.Impossible(
+                    "Patroni may delete the data without running the guard scripts. Remove postgresql.remove_data_directory_on_diverged_timelines from its dynamic configuration");
+        }
+        List<String> unguarded = pods.stream()
+                .filter(pod -> !GuardReport.keepsCopy(pod.getMetadata().getAnnotations()))
+                .map(StorageInspector::name)
+                .toList();
         return unguarded.isEmpty()
                 ? Copy.ASSURED
                 : new Copy.Impossible(
-                        "no guard scripts that keep WAL have run in %s. kubectl siaga doctor says how to install them"
+                        "the guard scripts of this version haven't run in %s. kubectl siaga doctor says how to install them"
                                 .formatted(String.join(", ", unguarded)));
+    }
+
+    /** Kept WAL yields rows when it is replayed on an earlier backup, with the archive in between. */
+    private static Copy backedUp(EstateRuntime estate, Discard discard) {
+        Optional<WaitingRewind> waiting = estate.affairs().storage().known().waiting().stream()
+                .filter(rewind -> discard.members().contains(rewind.member()))
+                .findFirst();
+        Optional<Instant> firstCommit = waiting.flatMap(WaitingRewind::firstCommit);
+        if (firstCommit.isEmpty()) {
+            return new Copy.Impossible(
+                    waiting.map(WaitingRewind::why).orElse("the guard script hasn't said what it has kept"));
+        }
+        return estate.affairs()
+                        .storage()
+                        .recoveryWindow()
+                        .filter(window -> window.covers(firstCommit.get()))
+                        .isPresent()
+                ? Copy.ASSURED
+                : new Copy.Impossible(
+                        "%s. The CityCluster's spec.backups doesn't show a full backup and a WAL archive that were fresh at %s"
+                                .formatted(
+                                        waiting.get().why(), firstCommit.get().truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    /** A rewind overwrites the volume, so it doesn't help if that is retained. */
+    private Copy orSnapshots(EstateRuntime estate, Discard discard, List<Pod> pods, Copy byGuard, boolean make) {
+        if (!(byGuard instanceof Copy.Impossible(String why))) {
+            return byGuard;
+        }
+        DataClaims.Found found = claims.of(estate.local(), pods, Instant.MAX);
+        if (found.members().size() < discard.members().size()
+                || found.members().stream().anyMatch(member -> member.claims().isEmpty())) {
+            return byGuard;
+        }
+        Copy snapshots = VolumeCopies.all(found.members().stream()
+                .flatMap(member -> member.claims().stream()
+                        .map(claim -> volumes.snapshot(estate, member.name(), claim, discard.id(), make)))
+                .toList());
+        return snapshots instanceof Copy.Impossible(String failure)
+                ? new Copy.Impossible("%s. The volume can't be copied either: %s".formatted(why, failure))
+                : snapshots;
     }
 
     private List<String> spared(LocalCity city, List<Pod> pods) {

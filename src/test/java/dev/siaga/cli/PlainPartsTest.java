@@ -102,7 +102,9 @@ class PlainPartsTest {
     @ParameterizedTest
     @CsvSource({
         "rewind_failure, true, pg_rewind, DELETED",
-        "diverged_timelines, true, pg_rewind, DELETED",
+        "diverged_timelines, true, pg_rewind, UNGUARDED",
+        "diverged_timelines, true, /etc/patroni/guard-rewind.sh, UNGUARDED",
+        "diverged_timelines, false, /etc/patroni/guard-rewind.sh, KEPT",
         "rewind_failure, true, /etc/patroni/guard-rewind.sh, GUARDED",
         "rewind_failure, false, /etc/patroni/guard-rewind.sh, KEPT"
     })

@@ -4,8 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.Command;
 import dev.siaga.lab.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code guard-rewind.sh} between real databases, called as Patroni calls pg_rewind. */
 class GuardRewindIT {
@@ -28,9 +33,11 @@ class GuardRewindIT {
               start member; sql 'create table own as select 1'; [ -z "${writes:-}" ] || eval "$writes"; stop member
               touch source/standby.signal; start source; sql 'select pg_promote()' >/dev/null; sql checkpoint
             }
+            copied() { python3 -c 'import glob, json, sys; copy = json.load(open(glob.glob("*/*/copy.json")[0])); print(*map(copy.get, sys.argv[1:]))' "$@"; }
+            allow() { echo "{\\"siaga_rewind\\": \\"$(sed -n 's/.*siaga_rewind=//p' said | head -n 1)\\"}" >member/patroni.dynamic.json; }
             rewind() {
               $as ./guard-rewind.sh -D "$home/member" --source-server "host=$home dbname=postgres" >said 2>&1 && echo succeeds || echo fails
-              grep -oE 'no rewind|NOT KEPT|rewind waits|is kept|Done' said || true
+              grep -oE 'no rewind|rewind waits|is kept|Done' said || true
             }
             """;
 
@@ -73,14 +80,77 @@ class GuardRewindIT {
         assertEquals(List.of("succeeds", "Done"), run("""
         forked ''; mkdir other; printf '#!/bin/sh\\necho Done >&2; exec %s/pg_rewind --version' "$bin" >other/pg_rewind; chmod +x other/pg_rewind
         ln -s "$bin/pg_controldata" "$bin/psql" other
-        sed -i "s|$bin|$home/other|" member/postmaster.opts; rm keep-wal.py
-        rewind | sed '/NOT KEPT/d' | uniq; stop source; start member; sql 'table own' >/dev/null
+        sed -i "s|$bin|$home/other|" member/postmaster.opts; : >keep-wal.py
+        rewind | uniq; stop source; start member; sql 'table own' >/dev/null
         """));
     }
 
     @Test
-    void alone_as_users_have_mounted_it_it_still_rewinds() {
-        assertEquals(List.of("succeeds", "NOT KEPT", "Done"), run("forked ''; rm *.py; rewind"));
+    void it_never_rewinds_without_the_program_that_keeps_the_copy() {
+        assertEquals(List.of("succeeds", "no rewind", "1"), run("""
+                forked ''; rm *.py; rewind; stop source; start member; sql 'table own'
+                """));
+    }
+
+    /** There is no backup and no archive, and the rewind has overwritten the member. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "touch member/standby.signal; start member; stop member"})
+    void the_recipe_of_the_manual_reads_the_lost_rows_from_the_copy_alone(String asStandby) throws IOException {
+        String page = Files.readString(Path.of("docs/discard.md"));
+        int begin = page.indexOf("mkdir -m 0700");
+
+        assertEquals(List.of("succeeds", "is kept", "Done", "1", "7|lost"), run("""
+        writes="sql \\"insert into orders values (7, 'lost')\\""
+        forked ''; stop source; %s
+        start source; rewind; stop source
+        cat >recipe <<'RECIPE'
+        %sRECIPE
+        kept=$(echo "$home"/siaga-kept-wal/*)
+        $as env PATH="$bin:$PATH" KEPT="$kept" BACKUP="$kept" ARCHIVE=/nonexistent TIMELINE=1 WORK="$home/work" sh -e recipe >recipe.log
+        $as "$bin/psql" -h "$home/work" -qAt -c 'table own' -c 'table orders'
+        """.formatted(
+                        asStandby, page.substring(begin, page.indexOf("```", begin)))));
+    }
+
+    @Test
+    void with_room_for_the_wal_only_the_rewind_waits_because_no_row_could_be_read() {
+        assertEquals(List.of("1", "True", "0", "succeeds", "is kept", "rewind waits", "is kept", "Done"), run("""
+        forked ''; truncate -s 500M member/base/large; mkdir small; mount -t tmpfs -o size=1000m,uid=postgres tmpfs small
+        export SIAGA_KEPT_WAL="$home/small"; rewind >result &
+        until grep -qs siaga_rewind= said; do sleep 0.2; done
+        grep -c "rows can't be read" said; copied allRows
+        allow
+        wait; ls small/* | grep -c wanted || true; umount -l small; uniq result
+        """));
+    }
+
+    @Test
+    void the_rows_of_a_transaction_that_began_before_the_kept_wal_are_a_lower_bound() {
+        assertEquals(List.of("1 False"), run("""
+        made source ''; echo 'max_prepared_transactions = 1' >>source/postgresql.conf; start source
+        sql 'create table orders (id int)'; sql "begin; insert into orders values (1); prepare transaction 'long'"
+        for segment in 1 2 3; do sql 'insert into orders values (0); select pg_switch_wal()' >/dev/null; done
+        stop source; cp -a source member; start member; sql "commit prepared 'long'"; stop member
+        touch source/standby.signal; start source; sql 'select pg_promote()' >/dev/null; sql checkpoint
+        rewind >/dev/null; copied transactions allRows
+        """));
+    }
+
+    @Test
+    void a_list_that_does_not_reach_the_end_of_the_wal_says_so() {
+        assertEquals(List.of("0 301", "3 True", "3 True", "3 True"), run("""
+        writes="seq 300 | sed 's/.*/insert into orders values (&, repeat(md5(1::text), 9));/' | $as $bin/psql -qh $home"
+        forked ''; fork=$(cut -f 2 source/pg_wal/00000002.history)
+        list() {
+          PATH=$bin:$PATH python3 lost-transactions.py member/pg_wal "1:$fork" "$@" >list 2>/dev/null && status=0 || status=$?
+          python3 -c 'import json; count = len(json.load(open("list"))); print('$status', count < 301 or count)'
+        }
+        list; list --seconds 0
+        head -c 64 /dev/urandom | dd of=member/pg_wal/000000010000000000000001 bs=1 seek=$((0x${fork#*/} % 0x1000000 / 8192 * 8192 + 5 * 8192)) conv=notrunc 2>/dev/null
+        list
+        truncate -s 0 member/pg_wal/000000010000000000000001; truncate -s 16M member/pg_wal/000000010000000000000001
+        list
+        """));
     }
 
     @Test
@@ -107,8 +177,7 @@ class GuardRewindIT {
         export SIAGA_KEPT_WAL="$home/small"; rewind >result &
         until grep -qs siaga_rewind= said; do sleep 0.2; done
         grep -c 'no room' said; ls small
-        echo "{\\"siaga_rewind\\": \\"$(sed -n 's/.*siaga_rewind=//p' said | head -n 1)\\"}" >member/patroni.dynamic.json
-        wait; umount -l small; uniq result
+        allow; wait; umount -l small; uniq result
         """));
     }
 

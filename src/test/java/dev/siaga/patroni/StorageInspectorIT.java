@@ -4,10 +4,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.estate.EstateRuntime;
@@ -19,6 +21,7 @@ import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.rules.failover.model.Storage.Copy;
+import dev.siaga.rules.watch.RecoveryWindow;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -26,6 +29,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Claims, volumes and snapshots at a real API server. No storage driver runs here, so the test writes a snapshot's status. */
@@ -52,6 +57,7 @@ class StorageInspectorIT {
     private final EstateRuntime estate = GivenEstate.at(clock);
     private final List<Pod> pods = new ArrayList<>();
     private Maker maker = Maker.NONE;
+    private String configuration = "{\"postgresql\": {\"bin_name\": {\"pg_rewind\": \"/etc/siaga/guard-rewind.sh\"}}}";
     private final PatroniMembers members = new PatroniMembers(client, null) {
         @Override
         public Optional<List<Pod>> pods(LocalCity any) {
@@ -63,7 +69,12 @@ class StorageInspectorIT {
             return Optional.of(maker);
         }
     };
-    private final StorageInspector inspector = new StorageInspector(client, members, new PatroniAnnotations(client));
+    private final StorageInspector inspector = new StorageInspector(client, members, new PatroniAnnotations(client) {
+        @Override
+        public Optional<byte[]> configuration(LocalCity any) {
+            return Optional.of(configuration.getBytes(StandardCharsets.UTF_8));
+        }
+    });
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
@@ -112,6 +123,7 @@ class StorageInspectorIT {
         var snapshot = client.genericKubernetesResources("snapshot.storage.k8s.io/v1", "VolumeSnapshot")
                 .inNamespace(NAMESPACE)
                 .withName(estate.affairs().storage().copies().getFirst().name());
+        snapshot.patch(MERGE, "{\"status\": {\"readyToUse\": false}}");
         clock.passes(Duration.ofMinutes(10));
         assertTrue(assertInstanceOf(Copy.Impossible.class, inspect(true).copy())
                 .why()
@@ -122,6 +134,7 @@ class StorageInspectorIT {
                 .contains("no default class"));
         snapshot.patch(MERGE, "{\"status\": {\"readyToUse\": true, \"error\": null}}");
         assertEquals(Copy.ASSURED, inspect(true).copy());
+        assertEachRewindNeedsItsOwnSnapshot();
 
         clock.passes(Duration.ofDays(6));
         inspector.expire(estate);
@@ -130,6 +143,55 @@ class StorageInspectorIT {
         inspector.expire(estate);
         assertNull(snapshot.get());
         assertEquals(List.of(), estate.affairs().storage().copies());
+    }
+
+    @Test
+    void a_rewind_counts_on_the_guard_scripts_only_if_they_keep_the_data_and_patroni_can_not_pass_them_by() {
+        member("guarded", "Retain", "{}");
+        pods.getFirst().getMetadata().getAnnotations().put(GuardReport.GUARDS, "2");
+        assertNotEquals(Copy.ASSURED, rewind(Discard.Kind.REWIND, "a"));
+
+        pods.getFirst().getMetadata().getAnnotations().put(GuardReport.GUARDS, "3");
+        assertEquals(Copy.ASSURED, rewind(Discard.Kind.REWIND, "a"));
+
+        configuration = configuration.replace(
+                "\"bin_name", "\"remove_data_directory_on_diverged_timelines\": true, \"bin_name");
+        assertNotEquals(Copy.ASSURED, rewind(Discard.Kind.REWIND, "a"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        # hours from the backup and from the last archived segment to the first lost commit; is the WAL kept; is that enough
+        3,  0, true,  true
+        3,  0, false, false
+        -1, 0, true,  false
+        30, 0, true,  false
+        3,  2, true,  false
+        """)
+    void kept_wal_is_a_copy_only_with_an_earlier_backup_and_the_archive(
+            int backup, int archived, boolean kept, boolean enough) {
+        String name = "wal-%d-%d-%s".formatted(backup, archived, kept);
+        member(name, "Retain", "{}");
+        Instant commit = clock.now();
+        var storage = estate.affairs().storage();
+        storage.waiting(List.of(new Storage.WaitingRewind(
+                name, "id", "no room", Optional.of(commit).filter(_ -> kept))));
+        assertNotEquals(Copy.ASSURED, rewind(Discard.Kind.REWIND_WITHOUT_COPY, "a"));
+
+        storage.recoveryWindow(Optional.of(new RecoveryWindow(
+                commit.minus(Duration.ofHours(backup)),
+                Duration.ofHours(26),
+                commit.minus(Duration.ofHours(archived)),
+                Duration.ofHours(1))));
+
+        assertEquals(enough, rewind(Discard.Kind.REWIND_WITHOUT_COPY, "a").equals(Copy.ASSURED));
+    }
+
+    private Copy rewind(Discard.Kind kind, String occasion) {
+        List<String> names = List.of(pods.getFirst().getMetadata().getName());
+        return inspector
+                .inspect(estate, new Discard(kind, "2-rewind-" + occasion, names, Instant.MAX, Reason.REJOINING), true)
+                .copy();
     }
 
     @Test
@@ -179,6 +241,26 @@ class StorageInspectorIT {
                 .deleteOld(estate, Instant.MAX)
                 .isPresent());
         assertFalse(deleted("data-" + name));
+    }
+
+    private void assertEachRewindNeedsItsOwnSnapshot() {
+        var snapshots = client.genericKubernetesResources("snapshot.storage.k8s.io/v1", "VolumeSnapshot")
+                .inNamespace(NAMESPACE);
+        String claim = client.persistentVolumeClaims()
+                .inNamespace(NAMESPACE)
+                .withName("data-plain")
+                .get()
+                .getMetadata()
+                .getUid();
+        clock.passes(Duration.ofMinutes(-10));
+        for (String occasion : List.of("a", "b")) {
+            assertInstanceOf(Copy.Pending.class, rewind(Discard.Kind.REWIND, occasion));
+            snapshots
+                    .withName("siaga-2-rewind-%s-%s".formatted(occasion, claim))
+                    .patch(MERGE, "{\"status\": {\"readyToUse\": true}}");
+            assertEquals(Copy.ASSURED, rewind(Discard.Kind.REWIND, occasion));
+        }
+        clock.passes(Duration.ofMinutes(10));
     }
 
     private Storage.Inspection inspect(boolean make) {

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 
 /** What the guards in a member's Pod report in its annotations. What can't be read counts as not reported. */
 public final class GuardReport {
-    /** Of the guards that this Siaga ships. From version 2 on they keep WAL. */
-    public static final int VERSION = 2;
+    /** Of the guards that this Siaga ships. From version 3 on they rewind only after a copy from which rows can be read. */
+    public static final int VERSION = 3;
 
     /** The annotation of a Pod in which the guards have run, and the label of their ConfigMap. */
     public static final String GUARDS = "siaga.dev/guards";
@@ -29,13 +29,16 @@ public final class GuardReport {
     private static final String WAITING = "siaga.dev/rewind-waits";
     public static final Set<String> ANNOTATIONS = Set.of(GUARDS, KEPT, WAITING);
 
-    private static final Pattern KEEPING_VERSION = Pattern.compile("[2-9]|[1-9][0-9]+");
+    private static final Pattern KEEPING_VERSION = Pattern.compile("[3-9]|[1-9][0-9]+");
     private static final Pattern FORK = Pattern.compile("([0-9]{1,10}):([0-9A-F]{1,7})/([0-9A-F]{1,8})");
     private static final Pattern ID = Pattern.compile("[a-z0-9.-]{1,100}");
     private static final int LONGEST = 300;
     private static final int MOST = 8;
 
-    /** @param rows the changes in the tables that had most, in words */
+    /**
+     * @param transactions empty unless the guard has read the WAL to its end
+     * @param rows the changes in the tables that had most, in words
+     */
     public record WalCopy(
             String folder,
             long forkTimeline,
@@ -49,7 +52,7 @@ public final class GuardReport {
 
     private GuardReport() {}
 
-    public static boolean keepsWal(Map<String, String> annotations) {
+    public static boolean keepsCopy(Map<String, String> annotations) {
         return text(annotations, GUARDS)
                 .filter(KEEPING_VERSION.asMatchPredicate())
                 .isPresent();
@@ -66,11 +69,31 @@ public final class GuardReport {
                 .isPresent();
     }
 
+    /** With this setting, a Patroni that can't rewind a diverged member deletes its data, and runs no guard. */
+    public static boolean deletesUnguarded(byte[] config) {
+        return json(config)
+                .map(tree -> tree.at("/postgresql/remove_data_directory_on_diverged_timelines"))
+                // Patroni takes every text for true, also "off".
+                .filter(setting -> setting.isTextual() ? !setting.asText().isEmpty() : setting.asBoolean())
+                .isPresent();
+    }
+
     public static Optional<Storage.WaitingRewind> waiting(String member, Map<String, String> annotations) {
         return json(annotations, WAITING)
                 .filter(told -> ID.matcher(told.path("id").asText()).matches())
                 .map(told -> new Storage.WaitingRewind(
-                        member, told.path("id").asText(), cut(told.path("why").asText())));
+                        member,
+                        told.path("id").asText(),
+                        cut(told.path("why").asText()),
+                        instant(told.path("firstCommit"))));
+    }
+
+    private static Optional<Instant> instant(JsonNode text) {
+        try {
+            return Optional.of(Instant.parse(text.asText()));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
     }
 
     public static List<WalCopy> copies(Map<String, String> annotations) {
@@ -97,24 +120,26 @@ public final class GuardReport {
                     Optional.of(told.path("transactions"))
                             .filter(JsonNode::isIntegralNumber)
                             .map(JsonNode::asLong),
-                    rows(told.path("tables")),
+                    rows(told.path("tables"), told.path("allRows").asBoolean()),
                     Optional.of(told.path("report").asText()).filter(ID.asMatchPredicate())));
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }
     }
 
-    private static String rows(JsonNode tables) {
-        return tables.isEmpty()
-                ? "no row was changed"
-                : cut(tables.valueStream()
-                        .map(table -> "%s (%d inserted, %d updated, %d deleted)"
-                                .formatted(
-                                        table.path("name").asText(),
-                                        table.path("inserted").asLong(),
-                                        table.path("updated").asLong(),
-                                        table.path("deleted").asLong()))
-                        .collect(Collectors.joining(", ")));
+    private static String rows(JsonNode tables, boolean all) {
+        if (tables.isEmpty()) {
+            return all ? "no row was changed" : "the changed rows are unknown";
+        }
+        return cut(tables.valueStream()
+                .map(table -> "%s (%s%d inserted, %d updated, %d deleted)"
+                        .formatted(
+                                table.path("name").asText(),
+                                all ? "" : "at least ",
+                                table.path("inserted").asLong(),
+                                table.path("updated").asLong(),
+                                table.path("deleted").asLong()))
+                .collect(Collectors.joining(", ")));
     }
 
     private static String cut(String text) {

@@ -114,7 +114,9 @@ public record Facts(
         KEPT,
         DELETED,
         /** Deleted, unless the source is another database. */
-        GUARDED
+        GUARDED,
+        /** Deleted without the guard scripts, if Patroni finds that it can't rewind at all. */
+        UNGUARDED
     }
 
     /**

@@ -23,7 +23,7 @@ final class GuardChecks {
                     CHECK,
                     what
                             + (guards.wanted()
-                                    ? ", so after a failover this city waits for your approval before it is rewound"
+                                    ? ", so after a failover this city waits for your approval or a VolumeSnapshot before it is rewound"
                                     : ", so kubectl siaga lost can't list what a failover lost"),
                     "mount the ConfigMap siaga-guards, which kubectl siaga init writes, at /etc/siaga in every member with the mode 0555; then "
                             + owner.toSet().apply("postgresql.bin_name.pg_rewind: /etc/siaga/guard-rewind.sh")));
@@ -31,7 +31,7 @@ final class GuardChecks {
         return List.of(
                 guards.unproven().isEmpty()
                         ? Finding.good(
-                                CHECK, "each member has run the guard scripts, which keep the WAL before a rewind")
+                                CHECK, "each member has run the guard scripts, which keep a copy before a rewind")
                         : Finding.unknown(
                                 CHECK,
                                 "%s: the guard scripts haven't run there yet. Let the container run guard-rewind.sh --announce before it starts Patroni"

@@ -71,7 +71,9 @@ final class PatroniChecks {
                                 "use_pg_rewind is off: an old primary that comes back must be cloned again",
                                 owner.toSet().apply("postgresql.use_pg_rewind: true")))
                 .ifPresent(findings::add);
-        failedRewind(settings, owner).filter(_ -> settings.rewinds()).ifPresent(findings::add);
+        failedRewind(settings, owner)
+                .filter(_ -> settings.rewinds() || settings.failedRewind() == Facts.FailedRewind.UNGUARDED)
+                .ifPresent(findings::add);
         Doctor.when(
                         settings.rewinds() && !settings.logsHints(),
                         Finding.advice(
@@ -106,6 +108,11 @@ final class PatroniChecks {
                         "rewind",
                         "Patroni deletes this city's data if an empty database takes the primary's place while Siaga can't act",
                         mount + owner.toSet().apply(guard)));
+            case UNGUARDED ->
+                Optional.of(Finding.fault(
+                        "rewind",
+                        "with remove_data_directory_on_diverged_timelines, Patroni can delete a member's data without a copy",
+                        owner.toSet().apply("postgresql.remove_data_directory_on_diverged_timelines: false")));
             case GUARDED -> Optional.empty();
         };
     }

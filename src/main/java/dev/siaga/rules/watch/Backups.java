@@ -17,11 +17,19 @@ public record Backups(String what, Duration maxAge) {
     public Finding judge(Measured seconds, Instant now) {
         return switch (seconds) {
             case Measured.Unknown(String why) -> Finding.notMeasured("the last " + what + ": " + why);
-            case Measured.Value(double at)
-            when at <= 0 || at > LAST_SECOND ->
-                Finding.notMeasured("the time of the last %s makes no sense: %s s since 1970".formatted(what, at));
-            case Measured.Value(double at) -> judge(Instant.ofEpochSecond((long) at), now);
+            case Measured.Value(double at) ->
+                instant(seconds)
+                        .map(last -> judge(last, now))
+                        .orElseGet(() -> Finding.notMeasured(
+                                "the time of the last %s makes no sense: %s s since 1970".formatted(what, at)));
         };
+    }
+
+    /** Empty if it isn't known, or is no time. */
+    public static Optional<Instant> instant(Measured seconds) {
+        return seconds instanceof Measured.Value(double at) && at > 0 && at <= LAST_SECOND
+                ? Optional.of(Instant.ofEpochSecond((long) at))
+                : Optional.empty();
     }
 
     public Finding judge(Instant last, Instant now) {

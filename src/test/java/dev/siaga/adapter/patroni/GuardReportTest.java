@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GuardReportTest {
     private static final String COPY = """
-        {"folder": "/data/siaga-kept-wal/1-3000148", "fork": "1:0/3000148", "timeline": 1, "transactions": 2,
+        {"folder": "/data/siaga-kept-wal/1-3000148", "fork": "1:0/3000148", "timeline": 1, "transactions": 2, "allRows": true,
          "createdAt": "2026-11-20T12:00:00Z", "expiresAt": "2026-11-27T12:00:00Z", "report": "db-0-lost-1-3000148",
          "tables": [{"name": "shop.public.orders", "inserted": 2, "updated": 1, "deleted": 0}]}""";
 
@@ -31,6 +31,18 @@ class GuardReportTest {
         assertEquals(
                 Optional.empty(),
                 copies(COPY.replace("\"transactions\": 2,", "")).getFirst().transactions());
+    }
+
+    @Test
+    void rows_that_the_guard_may_have_missed_are_a_lower_bound_or_unknown() {
+        String partly = COPY.replace("true", "false");
+
+        assertEquals(
+                "shop.public.orders (at least 2 inserted, 1 updated, 0 deleted)",
+                copies(partly).getFirst().rows());
+        assertEquals(
+                "the changed rows are unknown",
+                copies(partly.replaceAll("\\[.*]", "[]")).getFirst().rows());
     }
 
     @ParameterizedTest

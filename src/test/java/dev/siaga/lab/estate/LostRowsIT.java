@@ -44,12 +44,8 @@ class LostRowsIT extends FaultScenario {
     void the_lost_transactions_are_listed_and_the_recipe_of_the_manual_recovers_their_rows(@TempDir Path folder)
             throws Exception {
         var oldPrimary = running().estate().awaitPrimary();
-        var archive = Divergence.dataFolder(running(), oldPrimary).resolve("pg_wal");
+        var data = Divergence.dataFolder(running(), oldPrimary);
         Command.run(List.of("chown", "postgres", folder.toString()));
-        asPostgres(
-                folder,
-                "PGPASSWORD=lab-replication pg_basebackup -U replicator -h %s -D backup -Ft -z --checkpoint=fast"
-                        .formatted(oldPrimary.ip()));
 
         var primary = partition("lost-rows-failover");
         running().settle();
@@ -66,11 +62,9 @@ class LostRowsIT extends FaultScenario {
                 .map(one -> one.path("xid").asLong())
                 .collect(Collectors.toSet());
 
-        var kept = archive.getParent()
-                .resolveSibling("siaga-kept-wal")
+        var kept = data.resolveSibling("siaga-kept-wal")
                 .resolve(Path.of(listed.path("folder").asText()).getFileName());
         Command.run(List.of("cp", "-a", kept.toString(), folder + "/kept"));
-        Command.run(List.of("cp", "-a", archive.toString(), folder + "/archive"));
         var recovered = recover(folder, listed.path("timeline").asLong());
         recovered.keySet().removeAll(running().estate().rows());
 
@@ -178,7 +172,7 @@ class LostRowsIT extends FaultScenario {
         var page = Files.readString(Path.of("docs/discard.md"));
         var begin = page.indexOf("mkdir -m 0700");
         var rows = asPostgres(folder, """
-        BACKUP=$PWD/backup KEPT=$PWD/kept ARCHIVE=$PWD/archive WORK=$PWD/work TIMELINE=%d
+        BACKUP=$PWD/kept KEPT=$PWD/kept ARCHIVE=/nonexistent WORK=$PWD/work TIMELINE=%d
         trap 'pg_ctl -D "$WORK" stop -m immediate >/dev/null' EXIT
         { %s } >recipe.log
         psql -h "$WORK" -U postgres orders -Atc 'SELECT id, xmin FROM orders'

@@ -24,7 +24,7 @@ public record Discard(Kind kind, String id, List<String> members, Instant olderT
     public enum Kind {
         /** Patroni rewinds the members as soon as their city follows the new primary. */
         REWIND("rewind"),
-        /** A member's guard has found that it can't copy the WAL. */
+        /** A member's guard has found that it can't copy the WAL, or the data that its rows are read from. */
         REWIND_WITHOUT_COPY("rewind"),
         DELETE_CLAIMS("claims"),
         REINITIALIZE("reinit");

@@ -1,5 +1,6 @@
 package dev.siaga.rules.failover.model;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.Optional;
  * What is known of the own city's volumes and guards.
  *
  * @param inspections only of acts that were decided lately, because each costs requests
- * @param waiting the rewinds that a member's guard holds up, because it can't copy the WAL
+ * @param waiting the rewinds that a member's guard holds up, because it can't make the whole copy
  */
 public record Storage(Map<Discard.Kind, Inspection> inspections, List<WaitingRewind> waiting) {
     public static final Storage UNKNOWN = new Storage(Map.of(), List.of());
@@ -45,6 +46,9 @@ public record Storage(Map<Discard.Kind, Inspection> inspections, List<WaitingRew
         record Impossible(String why) implements Copy {}
     }
 
-    /** @param id by which Patroni's configuration lets this one rewind go on */
-    public record WaitingRewind(String member, String id, String why) {}
+    /**
+     * @param id by which Patroni's configuration lets this one rewind go on
+     * @param firstCommit the time of the first lost commit. Present only if the guard has kept the WAL
+     */
+    public record WaitingRewind(String member, String id, String why, Optional<Instant> firstCommit) {}
 }

@@ -32,7 +32,8 @@ public final class DiscardGate {
 
     private static Optional<FailoverDecision> obstacle(Snapshot s, FailoverDecision decision, Discard discard) {
         DiscardPolicy policy = s.estate().discard();
-        Optional<Inspection> inspection = inspection(s, discard);
+        Optional<Inspection> inspection =
+                Optional.ofNullable(s.storage().inspections().get(discard.kind()));
         var held =
                 new Held(decision, discard, inspection.map(Inspection::claims).orElse(List.of()));
         if (s.estate().paused() || !s.observation().unpaused()) {
@@ -53,7 +54,7 @@ public final class DiscardGate {
         boolean approved = discard.approvedBy(policy);
         Optional<String> question = question(policy, discard, inspection.get());
         if (question.isPresent() && !approved) {
-            return held.asking(question.get());
+            return held.asking(false, question.get());
         }
         if (policy.mode() != Mode.KEEP || !discard.needsCopy()) {
             return Optional.empty();
@@ -62,7 +63,7 @@ public final class DiscardGate {
             case Copy.Assured _ -> Optional.empty();
             case Copy.Pending(String what) -> held.copying(what);
             case Copy.Impossible(String why) ->
-                approved ? Optional.empty() : held.asking("No copy can be made: " + why);
+                approved ? Optional.empty() : held.asking(true, "No copy can be made: " + why);
         };
     }
 
@@ -72,16 +73,6 @@ public final class DiscardGate {
                 && decision.reason() != Reason.WAL_REMOVED
                 && !(s.storage().inspections().get(Discard.Kind.REINITIALIZE) instanceof Inspection found
                         && found.copy() instanceof Copy.Impossible);
-    }
-
-    private static Optional<Inspection> inspection(Snapshot s, Discard discard) {
-        if (discard.kind() == Discard.Kind.REWIND_WITHOUT_COPY) {
-            return s.storage().waiting().stream()
-                    .filter(rewind -> discard.members().contains(rewind.member()))
-                    .findFirst()
-                    .map(rewind -> Inspection.of(new Copy.Impossible(rewind.why())));
-        }
-        return Optional.ofNullable(s.storage().inspections().get(discard.kind()));
     }
 
     /** Why a human must decide, even if a copy can be made. */
@@ -123,7 +114,7 @@ public final class DiscardGate {
                         rewind.member(),
                         rewind.id(),
                         Reason.REJOINING,
-                        "%s needs a rewind without a copy of its WAL".formatted(rewind.member())));
+                        "the guard script of %s can't make the whole copy".formatted(rewind.member())));
     }
 
     private record Held(FailoverDecision decision, Discard discard, List<String> claims) {
@@ -135,8 +126,10 @@ public final class DiscardGate {
             return waiting(true, Reason.KEEPING_COPY, "It waits for " + what);
         }
 
-        Optional<FailoverDecision> asking(String why) {
-            return until(
+        /** @param copies whether Siaga goes on trying to make the copy. Only an attempt shows that it is still impossible */
+        Optional<FailoverDecision> asking(boolean copies, String why) {
+            return waiting(
+                    copies,
                     Reason.AWAITING_APPROVAL,
                     "%s. To approve it, run kubectl siaga discard --approve %s".formatted(why, discard.id()));
         }

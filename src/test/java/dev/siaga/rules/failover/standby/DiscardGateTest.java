@@ -95,7 +95,7 @@ class DiscardGateTest {
     @CsvSource(textBlock = """
         # act,                   Keep with a copy, Keep without,     Ask,              Delete
         REWIND,                  goes on,          AwaitingApproval, AwaitingApproval, goes on
-        REWIND_WITHOUT_COPY,     AwaitingApproval, AwaitingApproval, AwaitingApproval, goes on
+        REWIND_WITHOUT_COPY,     goes on,          AwaitingApproval, AwaitingApproval, goes on
         CLAIMS_OF_FORK,          goes on,          AwaitingApproval, AwaitingApproval, goes on
         CLAIMS_WITHOUT_WAL,      goes on,          AwaitingApproval, AwaitingApproval, goes on
         CLAIMS_OF_STALLED_START, AwaitingApproval, AwaitingApproval, AwaitingApproval, AwaitingApproval
@@ -175,6 +175,15 @@ class DiscardGateTest {
         assertTrue(waiting(act, approved(act, pending)).copies());
     }
 
+    /** Without the attempt the copy would look possible again, and the question would come and go. */
+    @Test
+    void while_it_asks_for_want_of_a_copy_it_goes_on_trying_to_make_one() {
+        Act act = Act.REWIND;
+
+        assertTrue(waiting(act, seen(act.given(), Mode.KEEP, NOT_KEPT)).copies());
+        assertFalse(waiting(act, seen(act.given(), Mode.ASK, NOT_KEPT)).copies());
+    }
+
     @Test
     void the_question_names_what_would_go_and_why() {
         var found = new Inspection(List.of("data-a", "data-b"), List.of(), Optional.empty(), NOT_KEPT.copy());
@@ -242,7 +251,8 @@ class DiscardGateTest {
 
     private static Snapshot seen(Given given, Mode mode, Inspection found) {
         var storage = new Storage(
-                Given.storage(found).inspections(), List.of(new Storage.WaitingRewind("a", "a-1", "no room")));
+                Given.storage(found).inspections(),
+                List.of(new Storage.WaitingRewind("a", "a-1", "no room", Optional.empty())));
         return new Altered(given.snapshot())
                 .with(new DiscardPolicy(mode, Optional.empty()))
                 .with(storage)
