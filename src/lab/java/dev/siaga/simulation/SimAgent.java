@@ -26,6 +26,8 @@ final class SimAgent {
     private Process process;
     private Permission permission;
     private boolean serving;
+    /** The file that outlives a restart of the agent. */
+    private boolean disarmed;
     /** The instance manager that has run a primary. */
     private Process ranPrimary;
 
@@ -48,6 +50,7 @@ final class SimAgent {
             process = new Process(world(), "agent-" + member.name);
             permission = new Permission(
                     member.estate.mutant.is(Mutant.AGENT_WITHOUT_TIMEOUT) ? Duration.ofDays(1) : retryTimeout);
+            permission.armed(!disarmed);
             lastAnswer = Optional.empty();
             process.spawn(this::askForEver);
         }
@@ -102,7 +105,20 @@ final class SimAgent {
         Optional<Boolean> verdict =
                 kube.patronis(() -> kube.verdict(lease), timeout).flatMap(answer -> answer);
         verdict.ifPresent(admitted -> permission.answered(sent, admitted));
+        if (verdict.equals(Optional.of(false))) {
+            arm(true);
+        } else if (verdict.isPresent() && disarmed == kube.bound) {
+            // The second request of the product. It is left out where its answer would change nothing.
+            Optional<Boolean> bound = kube.patronis(() -> kube.bound, timeout);
+            bound.ifPresent(this::arm);
+            return bound.isPresent();
+        }
         return verdict.isPresent();
+    }
+
+    private void arm(boolean managed) {
+        disarmed = !managed;
+        permission.armed(managed);
     }
 
     /** PostgreSQL has been started, or told to promote. */
@@ -150,7 +166,7 @@ final class SimAgent {
 
     /** An answer to a recheck comes with the next request: here the agent only asks sooner. */
     AgentStatus status(String podUid, boolean recheck) {
-        if (recheck && !permitted()) {
+        if (recheck && (disarmed || !permitted())) {
             sleeping.give(true);
         }
         Postgres database = member.database;
@@ -165,6 +181,7 @@ final class SimAgent {
                 !database.primaryData && database.log != null,
                 database.promoting,
                 permitted(),
+                !permission.armed(),
                 retryTimeout,
                 World.BEGAN.plusNanos(world().now() + member.skew),
                 lastAnswer);

@@ -1,17 +1,14 @@
 package dev.siaga.agent;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.siaga.adapter.cloudnativepg.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
+import dev.siaga.agent.StatusServer.Reply;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -27,6 +24,7 @@ public final class Agent {
     private static final Duration RECHECK_EVERY = Duration.ofMillis(50);
     private static final Duration RECHECK_WAIT = Duration.ofMillis(200);
     private static final Duration STUCK_AFTER = Duration.ofSeconds(2);
+    private static final int BACKLOG = 1024;
     private static final int USAGE = 2;
 
     private final Permission permission;
@@ -103,55 +101,57 @@ public final class Agent {
         if (failure.isPresent()) {
             recheck.release();
         }
-        verdicts.say(failure.map(why -> "The API server gave no verdict: " + why)
-                .orElse(
-                        permission.holdsAt(System.nanoTime())
-                                ? "This instance may be primary."
-                                : "This instance may not be primary."));
+        verdicts.say(
+                failure.map(why -> "The API server gave no verdict: " + why).orElseGet(this::verdict));
+    }
+
+    private String verdict() {
+        if (!permission.armed()) {
+            return "Siaga doesn't manage this Cluster, so the agent stops nothing.";
+        }
+        return permission.holdsAt(System.nanoTime())
+                ? "This instance may be primary."
+                : "This instance may not be primary.";
     }
 
     private void serve() throws IOException {
-        System.setProperty("sun.net.httpserver.nodelay", "true");
-        HttpServer server = HttpServer.create(new InetSocketAddress(AgentStatus.PORT), 0);
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext(
-                "/liveness",
-                request -> reply(
-                        request,
+        var server = new StatusServer(new ServerSocket(AgentStatus.PORT, BACKLOG), this::reply);
+        Thread.ofPlatform().daemon().name("accept").start(() -> {
+            try {
+                server.serve();
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+    }
+
+    private Reply reply(String target) throws InterruptedException {
+        return switch (target) {
+            case "/liveness" ->
+                new Reply(
                         System.nanoTime() - enforcedAt < STUCK_AFTER.toNanos()
                                 ? HttpURLConnection.HTTP_OK
                                 : HttpURLConnection.HTTP_UNAVAILABLE,
-                        "{}"));
-        server.createContext("/status", this::status);
-        server.start();
+                        "{}");
+            case "/status" -> status();
+            case "/status?recheck" -> {
+                awaitPermission();
+                yield status();
+            }
+            default -> new Reply(HttpURLConnection.HTTP_NOT_FOUND, "{}");
+        };
     }
 
-    private void status(HttpExchange request) throws IOException {
-        try {
-            if ("recheck".equals(request.getRequestURI().getQuery())) {
-                awaitPermission();
-            }
-            reply(request, HttpURLConnection.HTTP_OK, report.now().toString());
-        } catch (InterruptedException _) {
-            request.close();
-        }
+    private Reply status() throws InterruptedException {
+        return new Reply(HttpURLConnection.HTTP_OK, report.now().toString());
     }
 
     /** The caller only makes the agent ask sooner. The verdict is still the API server's. */
     private void awaitPermission() throws InterruptedException {
         long end = System.nanoTime() + RECHECK_WAIT.toNanos();
-        while (!permission.holdsAt(System.nanoTime()) && System.nanoTime() - end < 0) {
+        while (!(permission.armed() && permission.holdsAt(System.nanoTime())) && System.nanoTime() - end < 0) {
             recheck.release();
             Thread.sleep(ENFORCE_EVERY);
-        }
-    }
-
-    private static void reply(HttpExchange request, int status, String json) throws IOException {
-        try (request) {
-            byte[] body = json.getBytes(StandardCharsets.UTF_8);
-            request.getResponseHeaders().set("Content-Type", "application/json");
-            request.sendResponseHeaders(status, body.length);
-            request.getResponseBody().write(body);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.siaga.agent;
 
+import dev.siaga.adapter.cloudnativepg.AgentSidecar;
 import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.operator.DurationText;
 import java.net.URI;
@@ -13,6 +14,7 @@ import java.util.Map;
  *
  * @param account the folder with the credentials of the instance's ServiceAccount
  * @param socket where PostgreSQL listens for local sessions
+ * @param state a folder that outlives a restart of the agent
  */
 record AgentSettings(
         String cluster,
@@ -22,7 +24,8 @@ record AgentSettings(
         URI apiServer,
         Path account,
         Path data,
-        Path socket) {
+        Path socket,
+        Path state) {
     private static final String RETRY_TIMEOUT = "--retry-timeout=";
     private static final Duration SHORTEST = Duration.ofSeconds(3);
 
@@ -52,7 +55,8 @@ record AgentSettings(
                                 required(environment, "KUBERNETES_SERVICE_PORT"))),
                 Path.of("/var/run/secrets/kubernetes.io/serviceaccount"),
                 Path.of("/var/lib/postgresql/data/pgdata"),
-                Path.of("/controller/run/.s.PGSQL.5432"));
+                Path.of("/controller/run/.s.PGSQL.5432"),
+                Path.of(AgentSidecar.STATE));
     }
 
     private static String required(Map<String, String> environment, String name) {

@@ -27,6 +27,9 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * Asks the API server whether this instance may hold its Cluster's Lease now. The request is a dry run, so it changes
  * nothing, and needs no right that the instance lacks. The admission policy answers it by the city's permit.
+ *
+ * <p>No permit lasts for a year. So a request for a renewal that far ahead is admitted only if the policy isn't bound to
+ * the Cluster, which means that Siaga doesn't manage it.
  */
 final class PermitCheck {
     /** The refusals of config/components/cloudnativepg/admission.yaml begin so. Other errors are no verdict. */
@@ -37,16 +40,34 @@ final class PermitCheck {
     /** The instance manager renews the Lease too, and a write over an older version is a conflict. */
     private static final int TRIES = 3;
 
+    private static final Duration BEYOND_EVERY_PERMIT = Duration.ofDays(365);
+    /** An armed agent asks so often whether it must stay armed. A disarmed one asks each time. */
+    private static final Duration DISARM_CHECK_EVERY = Duration.ofSeconds(5);
+
+    /** An answer of the API server that is neither a yes nor the admission policy's no. */
+    private static final class NoVerdict extends IOException {
+        private static final long serialVersionUID = 1;
+        private final int status;
+
+        NoVerdict(int status) {
+            super("the API server answers HTTP " + status);
+            this.status = status;
+        }
+    }
+
     private record Reply(int status, byte[] body) {}
 
     private final AgentSettings settings;
     private final Permission permission;
     private final URI lease;
     private final SSLSocketFactory tls;
+    private final Arming arming;
+    private long disarmCheckAt = System.nanoTime();
 
     PermitCheck(AgentSettings settings, Permission permission) throws IOException {
         this.settings = settings;
         this.permission = permission;
+        this.arming = new Arming(settings.state(), permission);
         this.lease = settings.apiServer()
                 .resolve("/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s"
                         .formatted(
@@ -58,39 +79,56 @@ final class PermitCheck {
 
     /** Answers why there is no verdict; empty if the permission has one now. */
     Optional<String> ask() {
-        try {
-            int status = HttpURLConnection.HTTP_CONFLICT;
-            for (int tried = 0; tried < TRIES && status == HttpURLConnection.HTTP_CONFLICT; tried++) {
-                status = askOnce();
+        for (int tried = 1; ; tried++) {
+            try {
+                askOnce();
+                return Optional.empty();
+            } catch (NoVerdict e) {
+                if (e.status != HttpURLConnection.HTTP_CONFLICT || tried == TRIES) {
+                    return Optional.of(e.getMessage());
+                }
+            } catch (IOException | MalformedAnswer e) {
+                return Optional.of(e.toString());
             }
-            return status == HttpURLConnection.HTTP_OK
-                    ? Optional.empty()
-                    : Optional.of("the API server answers HTTP " + status);
-        } catch (IOException | MalformedAnswer e) {
-            return Optional.of(e.toString());
         }
     }
 
-    private int askOnce() throws IOException {
+    private void askOnce() throws IOException {
         Reply read = send("GET", lease, new byte[0]);
         if (read.status() != HttpURLConnection.HTTP_OK) {
-            return read.status();
+            throw new NoVerdict(read.status());
         }
         if (!(Fields.tree(read.body()) instanceof ObjectNode held)) {
             throw new MalformedAnswer("no Lease");
         }
         long sent = System.nanoTime();
-        held.withObject("/spec")
-                .put("holderIdentity", settings.pod())
-                .put("renewTime", MICRO_TIME.format(Instant.now()));
+        boolean admitted = admits(held, Instant.now());
+        permission.answered(sent, admitted);
+        if (!admitted) {
+            arming.arm();
+        } else if (!permission.armed() || sent - disarmCheckAt >= 0) {
+            checkBinding(held);
+            disarmCheckAt = sent + DISARM_CHECK_EVERY.toNanos();
+        }
+    }
+
+    private void checkBinding(ObjectNode held) throws IOException {
+        if (admits(held, Instant.now().plus(BEYOND_EVERY_PERMIT))) {
+            arming.disarm();
+        } else {
+            arming.arm();
+        }
+    }
+
+    private boolean admits(ObjectNode held, Instant renewal) throws IOException {
+        held.withObject("/spec").put("holderIdentity", settings.pod()).put("renewTime", MICRO_TIME.format(renewal));
         Reply verdict =
                 send("PUT", URI.create(lease + "?dryRun=All"), held.toString().getBytes(StandardCharsets.UTF_8));
         boolean admitted = verdict.status() == HttpURLConnection.HTTP_OK;
         if (!admitted && !new String(verdict.body(), StandardCharsets.UTF_8).contains(REFUSAL)) {
-            return verdict.status();
+            throw new NoVerdict(verdict.status());
         }
-        permission.answered(sent, admitted);
-        return HttpURLConnection.HTTP_OK;
+        return admitted;
     }
 
     /** Half the timeout for each request leaves time to try another API server. */

@@ -6,9 +6,8 @@ import dev.siaga.adapter.cloudnativepg.AgentStatus.State;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,9 +21,7 @@ final class StatusReport {
     private final PodProcesses processes;
     private final PrimaryFence fence;
     private final Permission permission;
-    private final DatabaseQuery query;
-    private final ExecutorService queries = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("query").factory());
+    private final SharedQuery<ObjectNode> queries;
     private final ChangeLog failures = new ChangeLog();
     private volatile Optional<ObjectNode> lastAnswer = Optional.empty();
 
@@ -33,7 +30,9 @@ final class StatusReport {
         this.processes = processes;
         this.fence = fence;
         this.permission = permission;
-        this.query = new DatabaseQuery(settings.socket());
+        var query = new DatabaseQuery(settings.socket());
+        this.queries = new SharedQuery<>(query::ask, query::disconnect);
+        Thread.ofPlatform().daemon().name("query").start(queries::work);
     }
 
     /** The permission is read first, and the files last: then no promotion slips between what is reported. */
@@ -42,6 +41,7 @@ final class StatusReport {
                 .objectNode()
                 .put("podUid", settings.podUid())
                 .put("retryTimeoutMillis", settings.retryTimeout().toMillis())
+                .put("disarmed", !permission.armed())
                 .put("permitted", permission.holdsAt(System.nanoTime()));
         Optional<ObjectNode> answer = running() ? ask() : Optional.empty();
         State state = answer.isPresent() ? State.RUNNING : withoutAnswer();
@@ -58,7 +58,7 @@ final class StatusReport {
         boolean ready =
                 postmaster().filter(found -> found.status().equals("ready")).isPresent();
         if (!ready) {
-            queries.execute(query::disconnect);
+            queries.disconnect();
         }
         return ready;
     }
@@ -82,14 +82,14 @@ final class StatusReport {
     }
 
     private Optional<ObjectNode> ask() throws InterruptedException {
-        Future<ObjectNode> answer = queries.submit(query::ask);
+        Future<ObjectNode> answer = queries.ask();
         try {
             ObjectNode database = answer.get(QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             failures.say("PostgreSQL answers.");
             return Optional.of(database);
         } catch (ExecutionException e) {
             failures.say("PostgreSQL can't be queried: " + e.getCause().getMessage());
-        } catch (TimeoutException _) {
+        } catch (TimeoutException | CancellationException _) {
             answer.cancel(true);
             failures.say("PostgreSQL doesn't answer in time.");
         }

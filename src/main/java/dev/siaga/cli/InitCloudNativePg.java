@@ -117,6 +117,11 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                     "--cluster-patch must name a city whose Cluster was found: " + String.join(", ", found.keySet()));
         }
         FoundCluster own = found.get(city);
+        if (own.tooOld()) {
+            throw new Problem(
+                    "an instance of the Cluster %s has no volume %s, so it couldn't start with the agent: upgrade CloudNativePG to 1.31 or newer, and let it restart the instances"
+                            .formatted(own.state().name(), AgentSidecar.ACCOUNT_VOLUME));
+        }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/metadata/annotations").put(AgentSidecar.ANNOTATION, podPatch(own));
         ObjectNode spec = patch.putObject("spec");

@@ -87,7 +87,8 @@ public class ClusterPoller {
                 .probed(pods.get().stream()
                         .map(pod -> MemberProbes.of(pod, AgentStatus.PORT))
                         .toList());
-        settings.ifPresent(known -> estate.affairs().engineFault(fault(estate, cluster.get(), pods.get(), known)));
+        settings.ifPresent(known -> estate.affairs()
+                .engineFault(fault(estate, cluster.get(), pods.get(), known).or(() -> disarmed(estate, reports))));
         estate.observed(new Observation.Observed(at, members, settings, Polls.primaryMissing(estate, members)));
         if (cluster.isPresent()
                 && written.filter(database -> usesNames(cluster.get(), database))
@@ -199,6 +200,17 @@ public class ClusterPoller {
                 Optional.empty(),
                 Observation.Writes.OPEN,
                 cluster.syncStandbys());
+    }
+
+    /** An agent arms itself a moment after the adoption, when it finds the admission policy in force. */
+    private static Optional<String> disarmed(EstateRuntime estate, List<InstanceReport> reports) {
+        return reports.stream()
+                .filter(_ -> !(estate.permit() instanceof Permit.Absent))
+                .filter(report -> report.status().filter(AgentStatus::disarmed).isPresent())
+                .findFirst()
+                .map(report ->
+                        "the fencing agent of %s hasn't found the admission policy in force yet, so it stops nothing: if this lasts, read the log of its container %s"
+                                .formatted(report.member().name(), AgentStatus.CONTAINER));
     }
 
     private static Optional<String> fault(

@@ -7,6 +7,7 @@ import org.junit.platform.suite.api.Suite;
 @Suite(failIfNoTests = false)
 @SelectClasses(
         names = {
+            "dev.siaga.agent.PermitCheckIT",
             "dev.siaga.api.AdmissionIT",
             "dev.siaga.api.HostileResourcesIT",
             "dev.siaga.api.StoredObjectsIT",

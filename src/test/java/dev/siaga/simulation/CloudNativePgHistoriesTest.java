@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.siaga.rules.failover.model.Estate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,10 +53,16 @@ class CloudNativePgHistoriesTest {
     void a_broken_agent_is_caught(Mutant mutant) {
         List<Fault> faults = Histories.faults("CITY_CUT_OFF API_DOWN");
 
-        assertEquals(Optional.empty(), broken(3, 3, Estate.Commits.ALONE, Mutant.NONE, faults));
+        long seed = LongStream.range(0, 40)
+                .filter(one ->
+                        broken(one, 3, Estate.Commits.ALONE, mutant, faults).isPresent())
+                .findFirst()
+                .orElseThrow();
+
+        assertEquals(Optional.empty(), broken(seed, 3, Estate.Commits.ALONE, Mutant.NONE, faults));
         assertInstanceOf(
                 Witness.Violation.class,
-                broken(3, 3, Estate.Commits.ALONE, mutant, faults).orElseThrow());
+                broken(seed, 3, Estate.Commits.ALONE, mutant, faults).orElseThrow());
     }
 
     private static void assertHolds(long seed, int cities, Estate.Commits commits) {

@@ -6,14 +6,18 @@ import java.time.Duration;
 /** The JSON patch by which CloudNativePG adds the fencing agent to the Pod of each instance. */
 public final class AgentSidecar {
     public static final String ANNOTATION = "cnpg.io/podPatch";
+    public static final String STATE = "/var/run/siaga-agent";
+    /** The volume with the ServiceAccount's token. The Pods have it from CloudNativePG 1.31 on. */
+    public static final String ACCOUNT_VOLUME = "kube-api-access";
 
     /**
      * As an init container that restarts, it runs before PostgreSQL starts and until that has ended. PGAPPNAME makes a
-     * designated primary stream under its Pod's name.
+     * designated primary stream under its Pod's name. The agent's state is in memory, so that no crash of the Node brings an old one back.
      */
     private static final String PATCH = """
             [{"op": "add", "path": "/spec/shareProcessNamespace", "value": true},
              {"op": "add", "path": "/spec/containers/0/env/-", "value": {"name": "PGAPPNAME", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}},
+             {"op": "add", "path": "/spec/volumes/-", "value": {"name": "%1$s", "emptyDir": {"medium": "Memory", "sizeLimit": "1Mi"}}},
              {"op": "add", "path": "/spec/initContainers/-", "value": {
                "name": "%1$s", "image": %2$s, "imagePullPolicy": "IfNotPresent", "restartPolicy": "Always",
                "args": ["agent", "--retry-timeout=%3$ds"],
@@ -27,7 +31,8 @@ public final class AgentSidecar {
                "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}},
                "volumeMounts": [{"name": "pgdata", "mountPath": "/var/lib/postgresql/data", "readOnly": true},
                                 {"name": "scratch-data", "mountPath": "/controller", "readOnly": true},
-                                {"name": "kube-api-access", "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount", "readOnly": true}]}}]
+                                {"name": "%1$s", "mountPath": "%5$s"},
+                                {"name": "%6$s", "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount", "readOnly": true}]}}]
             """;
 
     private AgentSidecar() {}
@@ -35,6 +40,11 @@ public final class AgentSidecar {
     /** @param image Siaga's own */
     public static String patch(String image, Duration retryTimeout) {
         return PATCH.formatted(
-                AgentStatus.CONTAINER, TextNode.valueOf(image), retryTimeout.toSeconds(), AgentStatus.PORT);
+                AgentStatus.CONTAINER,
+                TextNode.valueOf(image),
+                retryTimeout.toSeconds(),
+                AgentStatus.PORT,
+                STATE,
+                ACCOUNT_VOLUME);
     }
 }

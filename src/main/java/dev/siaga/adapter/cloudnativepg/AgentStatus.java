@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param standby whether the data directory has {@code standby.signal}
  * @param promoting whether PostgreSQL was told to promote, and is still in recovery
  * @param permitted whether the agent lets the instance be primary now
+ * @param disarmed whether it stops nothing, because it knows of no admission policy for its Cluster
  * @param database the last answer of PostgreSQL. It is current only in the state {@link State#RUNNING}
  */
 public record AgentStatus(
@@ -21,6 +22,7 @@ public record AgentStatus(
         boolean standby,
         boolean promoting,
         boolean permitted,
+        boolean disarmed,
         Duration retryTimeout,
         Instant clock,
         Optional<DatabaseStatus> database) {
@@ -47,6 +49,7 @@ public record AgentStatus(
                 answer.flag("standby"),
                 answer.flag("promoting"),
                 answer.flag("permitted"),
+                answer.flag("disarmed"),
                 Duration.ofMillis(required(answer, "retryTimeoutMillis")),
                 Instant.ofEpochMilli(required(answer, "clockMillis")),
                 answer.object("database").map(DatabaseStatus::parse));
