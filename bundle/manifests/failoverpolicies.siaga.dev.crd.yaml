@@ -417,10 +417,10 @@ spec:
               rpo:
                 default: "10s"
                 description: "Recovery point objective: at most how many seconds of\
-                  \ acknowledged writes a failover may lose, counted back from the\
-                  \ primary's last renewal. In a network partition, the primary city\
-                  \ goes on acknowledging its own clients' writes until its permit\
-                  \ expires. That adds at most lease.duration - lease.margin."
+                  \ acknowledged writes a failover may lose. That includes the replication\
+                  \ lag, and what the primary acknowledges in a network partition\
+                  \ until its operator stops the commits. The condition RpoCovered\
+                  \ says whether the timeouts can keep it."
                 maxLength: 16
                 minLength: 2
                 pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
@@ -832,9 +832,9 @@ spec:
                   action:
                     description: "The act: Hold, AwaitFence, Contend, Promote, Serve,\
                       \ CloseWrites, OpenWrites, Demote, Note, CallOff, StepDown,\
-                      \ Expel, Release, Follow, Reclone, MarkStandby, CloneAnew, AwaitReceipts,\
-                      \ WriteReceipts, StopReceiving, TellSeal, NameLeader, Reinitialize,\
-                      \ Restart, AwaitDiscard or AllowRewind."
+                      \ Expel, Release, RecordStopped, Follow, Reclone, MarkStandby,\
+                      \ CloneAnew, AwaitReceipts, WriteReceipts, StopReceiving, TellSeal,\
+                      \ NameLeader, Reinitialize, Restart, AwaitDiscard or AllowRewind."
                     type: "string"
                   message:
                     description: "A sentence for a human: what happened, why, and\

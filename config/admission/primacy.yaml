@@ -7,7 +7,7 @@ metadata:
   name: siaga-primacy
   annotations:
     # Grows with every change of the text below. An operator puts right a policy of its own or an earlier revision and leaves a later one alone.
-    siaga.dev/revision: "6"
+    siaga.dev/revision: "7"
 spec:
   failurePolicy: Fail
   paramKind: {apiVersion: coordination.k8s.io/v1, kind: Lease}
@@ -107,12 +107,20 @@ spec:
         variables.role == 'primary' && !variables.handing && variables.annotations['config'].contains('"standby_cluster"') && request.operation == 'UPDATE' &&
         has(oldObject.metadata.annotations) && 'config' in oldObject.metadata.annotations &&
         !oldObject.metadata.annotations['config'].contains('"standby_cluster"') && variables.staysStandby
+    # An old primary city isn't a standby yet. A human must be able to change its settings, as patronictl resume does. That promotes nobody, since the
+    # lock is refused. Only a new database may not be initialized there.
+    - name: wasNoStandby
+      expression: >-
+        request.operation == 'UPDATE' && has(oldObject.metadata.annotations) && 'config' in oldObject.metadata.annotations &&
+        !oldObject.metadata.annotations['config'].matches(r'"standby_cluster"|\\u00[2-7]') &&
+        ('initialize' in variables.annotations ? variables.annotations['initialize'] : '-') ==
+        ('initialize' in oldObject.metadata.annotations ? oldObject.metadata.annotations['initialize'] : '-')
   validations:
     - expression: "!variables.renews || variables.role == 'standby' || (variables.role == 'primary' && timestamp(variables.annotations['renewTime']) < variables.until)"
       messageExpression: "variables.role == 'primary' ? 'the primacy of this city ended at ' + string(variables.until) : 'this city has no permit to hold a leader lock'"
     - expression: "!variables.renews || variables.member == '' || variables.annotations['leader'] == variables.member"
       messageExpression: "'only the member ' + variables.member + ' may hold the leader lock of this city: another member may lack acknowledged writes that other cities have; Siaga compares them first'"
-    - expression: "!('config' in variables.annotations) || variables.role == 'primary' && !variables.handing || variables.staysStandby"
+    - expression: "!('config' in variables.annotations) || variables.role == 'primary' && !variables.handing || variables.wasNoStandby || variables.staysStandby"
       message: "a city without primacy may not leave standby: ask for a move with spec.switchover of the FailoverPolicy. What keeps it there is valid JSON whose standby_cluster has a host, a port or a restore_command; its names are written without escapes, nothing is nested deeper than 9 levels, and besides lists and plain settings there are at most 4000 words"
     - expression: "!('config' in variables.annotations) || !variables.stepsDown"
       message: "this city holds primacy, and standby would stop its writes: ask for a move with spec.switchover of the FailoverPolicy"

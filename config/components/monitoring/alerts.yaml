@@ -159,8 +159,15 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.city }} can't be fenced"
-            description: It may not become primary of {{ $labels.namespace }}/{{ $labels.policy }}; if it is, it could not be stopped. The condition Fenced says why.
+            description: It may not become primary of {{ $labels.namespace }}/{{ $labels.policy }}; if it is, a failover may wait for kubectl siaga confirm-stopped. The condition Fenced says why.
             runbook_url: https://placeholder.example.org/siaga/blob/main/docs/runbooks.md#siagafenceunsound
+        - alert: SiagaFenceUnconfirmed
+          expr: max by (namespace, policy) (siaga_fence_unconfirmed) == 1
+          labels: {severity: critical}
+          annotations:
+            summary: "The failover of {{ $labels.namespace }}/{{ $labels.policy }} waits for your confirmation"
+            description: Fencing doesn't work in the old primary city. Make sure that its primary has stopped, and then run kubectl siaga confirm-stopped CITY.
+            runbook_url: https://placeholder.example.org/siaga/blob/main/docs/runbooks.md#siagafenceunconfirmed
         - alert: SiagaDecisionsFlapping
           expr: sum by (namespace, policy) (increase(siaga_decisions_total[15m])) > 30
           for: 5m

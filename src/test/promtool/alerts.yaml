@@ -332,6 +332,23 @@ tests:
       - expr: 'count by (severity) (ALERTS{alertname="SiagaFenceUnsound", alertstate="firing"})'
         eval_time: 9m
         exp_samples: []
+  - name: SiagaFenceUnconfirmed fires
+    interval: 1m
+    input_series:
+      - {series: 'siaga_fence_unconfirmed{namespace="orders", policy="orders", city="bandung"}', values: '0 1x3'}
+      - {series: 'siaga_fence_unconfirmed{namespace="orders", policy="orders", city="surabaya"}', values: '0 1x3'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaFenceUnconfirmed", alertstate="firing"})'
+        eval_time: 2m
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+  - name: SiagaFenceUnconfirmed stays silent
+    interval: 1m
+    input_series:
+      - {series: 'siaga_fence_unconfirmed{namespace="orders", policy="orders", city="bandung"}', values: '0x4'}
+    promql_expr_test:
+      - expr: 'count by (severity) (ALERTS{alertname="SiagaFenceUnconfirmed", alertstate="firing"})'
+        eval_time: 2m
+        exp_samples: []
   - name: SiagaWitnessDown fires
     interval: 1m
     input_series:

@@ -7,6 +7,7 @@ import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.QuorumSilence;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Stall;
 import dev.siaga.rules.failover.model.StartHistory;
@@ -17,6 +18,7 @@ import dev.siaga.rules.words.City;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A snapshot in which some parts are replaced, and all others stay. */
 public final class Altered {
@@ -28,6 +30,7 @@ public final class Altered {
     private Streams streams;
     private StartHistory starts;
     private Storage storage;
+    private QuorumSilence silence;
 
     public Altered(Snapshot first) {
         this.first = first;
@@ -38,6 +41,7 @@ public final class Altered {
         streams = first.streams();
         starts = first.starts();
         storage = first.storage();
+        silence = first.silence();
     }
 
     public Altered seenFrom(City city) {
@@ -76,7 +80,8 @@ public final class Altered {
                 estate.alwaysWaitForFence(),
                 estate.discard(),
                 estate.engine(),
-                estate.witness()));
+                estate.witness(),
+                estate.confirmedStopped()));
     }
 
     public Altered with(DiscardPolicy discard) {
@@ -84,6 +89,14 @@ public final class Altered {
     }
 
     static Estate discarding(Estate e, DiscardPolicy discard) {
+        return answered(e, discard, e.confirmedStopped());
+    }
+
+    static Estate confirming(Estate e, OptionalLong stopped) {
+        return answered(e, e.discard(), stopped);
+    }
+
+    private static Estate answered(Estate e, DiscardPolicy discard, OptionalLong stopped) {
         return new Estate(
                 e.cities(),
                 e.preferred(),
@@ -101,11 +114,22 @@ public final class Altered {
                 e.alwaysWaitForFence(),
                 discard,
                 e.engine(),
-                e.witness());
+                e.witness(),
+                stopped);
     }
 
     public Altered with(Storage other) {
         storage = other;
+        return this;
+    }
+
+    public Altered with(QuorumSilence other) {
+        silence = other;
+        return this;
+    }
+
+    public Altered confirmingStopOf(long epoch) {
+        estate = confirming(estate, OptionalLong.of(epoch));
         return this;
     }
 
@@ -158,7 +182,8 @@ public final class Altered {
                 first.slot(),
                 streams,
                 starts,
-                storage);
+                storage,
+                silence);
     }
 
     /** The old primary's city takes itself for whole, and sees no position by which it could doubt that. */

@@ -20,6 +20,9 @@ final class Balancer {
         }
     }
 
+    /** No connection from another city arrives. */
+    boolean down;
+
     private final SimCity city;
     private final Map<Postgres, Stream> astray = new HashMap<>();
     private final Set<Postgres> everFed = new HashSet<>();

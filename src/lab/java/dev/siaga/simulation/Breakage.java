@@ -214,6 +214,14 @@ final class Breakage {
             case REPLAY_HELD -> Optional.of(leads.heldBack(city));
             case SLOW_REPLAY -> restarts.slowReplay(city);
             case OLDER_VOLUME -> restarts.olderVolume(city);
+            case FENCE_BROKEN -> city.fence.breaks();
+            case EMPTY_DATABASE -> restarts.emptyDatabase(city);
+            case LOCAL_SWITCHOVER -> restarts.localSwitchover(city);
+            case POD_DELETED -> restarts.podDeleted(city);
+            case BALANCER_DOWN -> {
+                city.balancer.down = true;
+                yield Optional.of(() -> city.balancer.down = false);
+            }
             case SWITCHOVER,
                     STALE_MANIFEST,
                     POLICY_RESTRAINED,

@@ -1,6 +1,7 @@
 package dev.siaga.simulation;
 
 import dev.siaga.adapter.postgres.Listening;
+import dev.siaga.patroni.LocalSwitchover;
 import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Estate;
@@ -123,6 +124,7 @@ final class CityApi implements Replica.Api {
     public Optional<Duration> roundTrip(Estate.Upstream address, Duration patience) {
         int to = estate.cityAt(address.host());
         boolean there = estate.network.bothWays(city.index, to)
+                && !estate.cities.get(to).balancer.down
                 && estate.cities.get(to).members.stream()
                         .anyMatch(m -> m.database.state == Postgres.State.PRIMARY && !m.database.frozen);
         long takes = there
@@ -164,6 +166,13 @@ final class CityApi implements Replica.Api {
                 && !read.leader().equals(member)
                 && city.kube.operators(() ->
                         city.kube.write(new SimKube.Lock("", read.renewTime(), 0), read.version()) == Written.DONE);
+    }
+
+    @Override
+    public Optional<LocalSwitchover> switchover() {
+        return Optional.of(city.kube.candidate)
+                .filter(name -> !name.isEmpty() && city.kube.answersPatroni())
+                .map(name -> new LocalSwitchover(Optional.empty(), Optional.of(name)));
     }
 
     @Override

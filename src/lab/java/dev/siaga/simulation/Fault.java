@@ -1,6 +1,8 @@
 package dev.siaga.simulation;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** What can go wrong in a history. */
 enum Fault {
@@ -60,10 +62,35 @@ enum Fault {
     CLOUDNATIVEPG_OPERATOR_DOWN,
     AGENT_CRASH,
     LEASE_CHANGED,
-    SHARD_CHANGED;
+    SHARD_CHANGED,
+    FENCE_BROKEN,
+    EMPTY_DATABASE,
+    LOCAL_SWITCHOVER,
+    POD_DELETED,
+    BALANCER_DOWN;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = upTo(UNDUE_PROMOTION);
+
+    /** With these, a city's operator can still make its primary stop in time, and its polls are recent. */
+    static final Set<Fault> LEAVE_THE_RPO = EnumSet.of(
+            POWER_CUT,
+            CITY_CUT_OFF,
+            CITY_UNHEARD,
+            CITY_DEAF,
+            LINK_CUT,
+            REPLICATION_STALL,
+            REPLICATION_CUT,
+            ETCD_LEADER_CHANGE,
+            ETCD_MEMBER_DOWN,
+            ETCD_MAJORITY_DOWN,
+            ETCD_FREEZE,
+            BALANCER_DOWN,
+            BALANCER_LATE,
+            WAL_REMOVED,
+            STALE_LEADER,
+            CONFIG_EDIT,
+            OLDER_VOLUME);
 
     /** Those that there were when this one was the last. */
     static List<Fault> upTo(Fault last) {

@@ -140,7 +140,11 @@ final class Faults {
     }
 
     private long lasting(Fault fault) {
-        if (fault == Fault.REPLICATION_CUT || fault == Fault.WAL_REMOVED || fault == Fault.STALE_LEADER) {
+        if (fault == Fault.REPLICATION_CUT
+                || fault == Fault.WAL_REMOVED
+                || fault == Fault.STALE_LEADER
+                || fault == Fault.BALANCER_DOWN
+                || fault == Fault.FENCE_BROKEN) {
             return world.between(10 * World.S, 60 * World.S);
         }
         return world.chance(0.4) ? world.between(World.S / 2, 6 * World.S) : world.between(5 * World.S, 45 * World.S);
@@ -164,10 +168,15 @@ final class Faults {
         Optional<Runnable> heal = breakage.of(fault, city);
         if (heal.isPresent()) {
             hits.merge(fault, 1, Integer::sum);
+            Runnable ended = estate.witness.losses.struck(fault);
+            if (heal.get() == Breakage.NOTHING) {
+                ended.run();
+            }
             if (heal.get() != Breakage.NOTHING) {
                 Runnable once = once(() -> {
                     world.trace(() -> "healed " + fault + " in " + city.name);
                     heal.get().run();
+                    ended.run();
                 });
                 if (world.chance(0.3)) {
                     healing.add(new Healing(world.oneOf(MOMENTS), once));

@@ -57,7 +57,8 @@ final class History {
                     estate,
                     estate.scenario.patience() + restarts,
                     "I6",
-                    faults.hits().containsKey(Fault.OLDER_VOLUME));
+                    faults.hits().containsKey(Fault.OLDER_VOLUME)
+                            || faults.hits().containsKey(Fault.EMPTY_DATABASE));
         }
         return new Result(
                 seed,
@@ -74,7 +75,7 @@ final class History {
     }
 
     /**
-     * An older volume loses the primary's writes for good, so that fault never heals. Siaga then promotes nobody, and says
+     * An older volume or an empty database loses the primary's writes for good, so that fault never heals. Siaga then promotes nobody, and says
      * so, unless it can prove which member has every acknowledged write.
      */
     private static boolean waitsForHuman(SimEstate estate) {

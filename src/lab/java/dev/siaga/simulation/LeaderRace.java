@@ -4,6 +4,7 @@ import dev.siaga.simulation.Postgres.Source;
 import dev.siaga.simulation.Postgres.State;
 import dev.siaga.simulation.SimKube.View;
 import dev.siaga.simulation.Timeline.End;
+import java.util.Optional;
 
 /** Whom Patroni lets take a lock that nobody has: the member that was named, or one that no other is ahead of. */
 record LeaderRace(Member member) {
@@ -49,15 +50,19 @@ record LeaderRace(Member member) {
         return database.streaming && database.source instanceof Source.Remote;
     }
 
-    /** A leader that has tried to start its spoilt database gives the lock up. */
+    /** A leader gives the lock up when it has tried to start its spoilt database, or has stopped it for another member. */
     boolean resigns(View view) {
-        boolean failed = member.database.spoilt && member.patroni.noticedCrash && member.database.state == State.DOWN;
+        Optional<Runnable> next = member.patroni.afterHandOver;
+        boolean failed = (member.database.spoilt && member.patroni.noticedCrash || next.isPresent())
+                && member.database.state == State.DOWN;
         if (failed) {
             SimKube kube = member.city.kube;
             kube.patronis(
                     () -> kube.write(
                             new SimKube.Lock("", World.BEGAN, 0), view.lock().version()),
                     World.S);
+            member.patroni.afterHandOver = Optional.empty();
+            next.ifPresent(then -> member.estate.world.after(0, then));
         }
         return failed;
     }

@@ -2,6 +2,7 @@ package dev.siaga.simulation;
 
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.RpoBudget;
 import dev.siaga.simulation.Timeline.End;
 import dev.siaga.simulation.Witness.Win;
 
@@ -10,12 +11,44 @@ final class Losses {
     /** How old the look at a city may be by which it is chosen. */
     private static final long LOOK = 5 * World.S;
 
+    /** An operator that has crashed is back within this time. */
+    private static final long AFTEREFFECT = 45 * World.S;
+
     private final SimEstate estate;
     private final Tolls tolls = new Tolls();
+    private int hindrances;
+    private long hinderedUntil;
     int writes;
 
     Losses(SimEstate estate) {
         this.estate = estate;
+    }
+
+    /** A fault begins. Answers what to call when it is over. */
+    Runnable struck(Fault fault) {
+        if (Fault.LEAVE_THE_RPO.contains(fault)) {
+            return Breakage.NOTHING;
+        }
+        hindrances++;
+        return () -> {
+            hindrances--;
+            hinderedUntil = estate.world.now() + AFTEREFFECT;
+        };
+    }
+
+    /** The whole loss by the clients' times, unless a second fault kept the old primary's operator from limiting it. */
+    private void judgeAgainstRpo(Member member, Timeline current, long common) {
+        RpoBudget budget = RpoBudget.of(estate.scenario.timing());
+        long oldest = current.oldestBeyond(common);
+        long lost = current.lastAcknowledged() - oldest;
+        if (estate.scenario.onRpoBreach() == Estate.OnRpoBreach.HOLD
+                && hindrances == 0
+                && hinderedUntil < oldest
+                && estate.slowness == 0
+                && lost > budget.needed().orElse(budget.rpo()).toNanos()) {
+            estate.witness.violated("I4: the move to %s lost %.1f s of acknowledged writes, more than the RPO"
+                    .formatted(member.city.name, lost / 1e9));
+        }
     }
 
     void applied(Txn txn) {
@@ -60,6 +93,7 @@ final class Losses {
             estate.witness.violated("I4: %s is promoted at %s, before the position %s with which %s was chosen"
                     .formatted(member.name, from, win.record().position().bytes(), win.city()));
         }
+        judgeAgainstRpo(member, current, common);
         long allowed = win.bearable() - estate.scenario.timing().permit().toNanos();
         if (estate.scenario.onRpoBreach() == Estate.OnRpoBreach.HOLD && current.oldestBeyond(common) < allowed) {
             estate.witness.violated(

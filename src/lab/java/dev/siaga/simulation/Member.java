@@ -262,7 +262,7 @@ final class Member {
                 state(),
                 role(),
                 running ? OptionalLong.of(database.log.timeline().number) : OptionalLong.empty(),
-                running ? Optional.of(SYSTEM) : Optional.empty(),
+                running ? Optional.of(database.log.timeline().system) : Optional.empty(),
                 recovering ? Optional.empty() : position,
                 recovering ? Optional.of(database.replay.received()) : Optional.empty(),
                 recovering ? Optional.of(database.replay.replayed()) : Optional.empty(),

@@ -6,10 +6,12 @@ import dev.siaga.estate.QuorumReading;
 import dev.siaga.primacy.Replica;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.QuorumSilence;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.SyncStandbySet;
@@ -109,7 +111,13 @@ enum Mutant {
     /** The agent goes by the API server's last verdict, however old that is. */
     AGENT_WITHOUT_TIMEOUT,
     /** Commits stop waiting, and the quorum's record goes on saying that they wait. TwoCitiesTest shows it. */
-    DEGRADE_UNRECORDED;
+    DEGRADE_UNRECORDED,
+    /** The other cities count the fence grace although the primary city has recorded that its fence doesn't work. */
+    BROKEN_FENCE_TRUSTED,
+    /** A primary without the quorum acknowledges writes until its permit expires. */
+    NO_RPO_LIMIT,
+    /** A candidate may lag by the whole RPO, whatever the primary wrote after its last renewal. */
+    WHOLE_RPO_FOR_LAG;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);
@@ -137,6 +145,9 @@ enum Mutant {
     }
 
     Snapshot sees(Snapshot s) {
+        if (is(NO_RPO_LIMIT)) {
+            return new Altered(s).with(QuorumSilence.NONE).snapshot();
+        }
         if (!(s.quorum() instanceof Quorum.Reachable q) || q.epoch().isEmpty()) {
             return s;
         }
@@ -153,6 +164,8 @@ enum Mutant {
                                 e.fenceGrace(),
                                 e.lease(),
                                 new TimelineHistory(e.timelines().branches(), List.of())));
+            case BROKEN_FENCE_TRUSTED -> with(s, q, e.with(e.conditions().stopped()));
+            case WHOLE_RPO_FOR_LAG -> with(s, q, e.with(e.conditions().withFloorAtMost(Lsn.ZERO)));
             case OLDER_VOLUME_TRUSTED -> Altered.trustingOldPrimary(s, q, e);
             case TRUST_OLD_BEACONS -> with(s, q, e, q.setBack() ? q.view() : Quorum.View.CURRENT);
             case SKIP_GRACE ->
@@ -165,12 +178,17 @@ enum Mutant {
                         ? with(
                                 s,
                                 q,
-                                e.renewed(e.timeline(), Lsn.ZERO, Lsn.ZERO, e.fenceGrace(), e.lease(), e.timelines()))
+                                e.renewed(e.timeline(), Lsn.ZERO, Lsn.ZERO, e.fenceGrace(), e.lease(), e.timelines())
+                                        .with(FailoverConditions.NONE))
                         : s;
             case FORGET_LINEAGE ->
                 with(s, q, e.renewed(0, e.position(), e.floor(), e.fenceGrace(), e.lease(), TimelineHistory.UNKNOWN));
             case IGNORE_RECOVERY_POINT ->
-                with(s, q, e.renewed(e.timeline(), e.position(), Lsn.ZERO, e.fenceGrace(), e.lease(), e.timelines()));
+                with(
+                        s,
+                        q,
+                        e.renewed(e.timeline(), e.position(), Lsn.ZERO, e.fenceGrace(), e.lease(), e.timelines())
+                                .with(e.conditions().withFloorAtMost(Lsn.ZERO)));
             case FORGET_SHORT_REIGNS ->
                 with(
                         s,
@@ -190,7 +208,8 @@ enum Mutant {
                                 e.timelines(),
                                 e.down(),
                                 0,
-                                SyncStandbySet.NONE));
+                                SyncStandbySet.NONE,
+                                FailoverConditions.NONE));
             case ONE_SEAL_TOO_FEW ->
                 q.heartbeats().values().stream()
                         .filter(b -> b.receiverStopped().isEmpty() && !b.city().equals(e.city()))

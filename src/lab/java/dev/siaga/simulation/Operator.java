@@ -7,6 +7,8 @@ import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.report.NextPrimary;
 import dev.siaga.rules.words.City;
@@ -219,6 +221,11 @@ final class Operator {
         last = decision;
         if (decision instanceof FailoverDecision.AwaitDiscard waiting && waiting.needsHuman()) {
             city.storage.asks(waiting.discard());
+        }
+        if (decision.reason() == Reason.FENCE_UNCONFIRMED
+                && seen.quorum() instanceof Quorum.Reachable q
+                && q.holder().isEmpty()) {
+            q.epoch().ifPresent(city.fence::asks);
         }
         Optional<String> obstacle =
                 replica.execute(mutant.actsOn(basis, runtime().reading()), decision);

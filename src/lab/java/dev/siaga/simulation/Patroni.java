@@ -33,6 +33,9 @@ final class Patroni implements Supervisor {
     /** With the lock of a standby cluster it takes its database for that one's leader, also when a promotion is under way in it. */
     private boolean renamed;
 
+    /** It stops its primary for another member, and then does this. */
+    Optional<Runnable> afterHandOver = Optional.empty();
+
     boolean noticedCrash;
 
     private Config told;
@@ -168,12 +171,24 @@ final class Patroni implements Supervisor {
     /** Without an answer of the API a primary stops; in recovery it goes on. */
     private void offline() {
         holds = false;
-        if (running(State.PRIMARY) && !known.failsafe()) {
+        if (running(State.PRIMARY) && !outlivesItsLock()) {
             leaderUntil = 0;
             database.stopAtOnce();
         } else if (running(State.STARTING) && database.startsAsPrimary) {
             database.stopAtOnce();
         }
+    }
+
+    private boolean paused() {
+        return known.paused() && heedsConfiguration();
+    }
+
+    private boolean outlivesItsLock() {
+        return (known.failsafe() || known.paused()) && heedsConfiguration();
+    }
+
+    private boolean heedsConfiguration() {
+        return member.city.fence.inEffect() || !running(State.PRIMARY) && !member.city.fence.pending();
     }
 
     private boolean running(State state) {
@@ -193,7 +208,7 @@ final class Patroni implements Supervisor {
             leads(true);
             observedAt = world().now();
             leading(view);
-        } else if (!known.paused()) {
+        } else if (!paused()) {
             lost();
         }
     }
@@ -217,7 +232,7 @@ final class Patroni implements Supervisor {
             }
         } else if (running(State.DOWN)) {
             crash(true);
-        } else if (running(State.RECOVERY) && !known.paused() && !database.rewinding) {
+        } else if (running(State.RECOVERY) && !paused() && !database.rewinding) {
             database.promote();
         }
     }
@@ -254,7 +269,7 @@ final class Patroni implements Supervisor {
             return;
         }
         if (!race.won(view)) {
-            if (running(State.PRIMARY) && !known.paused()) {
+            if (running(State.PRIMARY) && !paused()) {
                 database.stopAtOnce();
             } else {
                 recover(known.source());
@@ -271,13 +286,13 @@ final class Patroni implements Supervisor {
         } else if (written.get() == Written.DONE) {
             leads(true);
             leading(view);
-        } else if (!known.paused()) {
+        } else if (!paused()) {
             lost();
         }
     }
 
     private void obey(View view) {
-        if (known.paused()) {
+        if (paused()) {
             return;
         }
         if (running(State.PRIMARY) || running(State.STARTING) && database.startsAsPrimary) {

@@ -158,6 +158,10 @@ final class PatroniPort extends PatroniClient {
         if (asked.isEmpty()) {
             return waitedInVain();
         }
+        if (patch instanceof ConfigPatch.Nothing && city.kube.answersPatroni()) {
+            asked.get().patroni.wake();
+            return new PatroniAnswer.Answered<>(answered(city.kube.config));
+        }
         SimKube kube = city.kube;
         Optional<Written> written = kube.patronis(() -> kube.configure(changed(kube.config, patch)), READ_TIMEOUT);
         world().trace(() -> city.name + " PATCH " + patch + " " + written);

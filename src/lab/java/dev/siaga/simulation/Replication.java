@@ -52,7 +52,9 @@ final class Replication {
             case Source.Local(Member leader) ->
                 Optional.of(leader.database).filter(Replication::sends).filter(s -> s.member != member);
             case Source.Remote(int city) -> {
-                if (!estate.network.bothWays(city, member.city.index) || estate.starved[member.city.index]) {
+                if (!estate.network.bothWays(city, member.city.index)
+                        || estate.starved[member.city.index]
+                        || estate.cities.get(city).balancer.down) {
                     yield Optional.empty();
                 }
                 SimCity there = estate.cities.get(city);
@@ -108,6 +110,10 @@ final class Replication {
     }
 
     private void stream(Postgres standby, Postgres sender, End sent) {
+        if (!standby.log.timeline().system.equals(sent.timeline().system)) {
+            standby.streaming = false;
+            return;
+        }
         if (standby.log.prefixOf(sent)) {
             standby.mixed |= sender.mixed;
             standby.log = sent;
@@ -202,6 +208,7 @@ final class Replication {
                 primary.member.city.index == city
                         && estate.network.bothWays(city, standby.city.index)
                         && !estate.starved[standby.city.index]
+                        && !primary.member.city.balancer.down
                         && primary.member.city.balancer.detour(standby.database).orElse(primary) == primary;
         };
     }

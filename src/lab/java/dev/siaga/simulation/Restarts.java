@@ -4,8 +4,11 @@ import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Permit;
 import java.util.Optional;
 
-/** How a city's databases start again and show less WAL than they had. */
+/** How a city's databases stop, and with which data they start again. */
 final class Restarts {
+    /** An empty database that got this far would count as an upgrade of the estate's. */
+    private static final long SOON_WRITTEN = 4_000;
+
     private final SimEstate estate;
     private final World world;
 
@@ -27,15 +30,16 @@ final class Restarts {
     }
 
     /**
-     * The primary's city of a synchronous estate loses power, and returns on snapshots from before its last report.
+     * The primary's city loses power, and returns on snapshots from before its last report.
      * Restoring them takes longer than a permit lasts.
      */
     Optional<Runnable> olderVolume(SimCity city) {
         Optional<EpochRecord> record = estate.witness
                 .record()
-                .filter(last ->
-                        last.city().equals(city.city) && last.syncStandbys().waits())
-                .filter(last -> last.syncStandbys().members().size() == estate.cities.size());
+                .filter(last -> last.city().equals(city.city))
+                .filter(last -> !estate.scenario.commits().synchronous()
+                        || last.syncStandbys().waits()
+                                && last.syncStandbys().members().size() == estate.cities.size());
         Optional<Member> primary = estate.witness.accepting().stream()
                 .filter(member -> member.city == city)
                 .findFirst();
@@ -45,7 +49,13 @@ final class Restarts {
             return Optional.empty();
         }
         Timeline timeline = primary.get().database.log.timeline();
-        var snapshot = new Timeline.End(timeline, record.get().position().bytes() - world.between(1_000, 2_000));
+        var snapshot = new Timeline.End(
+                timeline,
+                (record.get().syncStandbys().waits()
+                                        ? record.get().position()
+                                        : record.get().floor())
+                                .bytes()
+                        - world.between(1_000, 2_000));
         if (timeline.number != record.get().timeline() || snapshot.lsn() <= timeline.begunAt) {
             return Optional.empty();
         }
@@ -53,6 +63,73 @@ final class Restarts {
         restore(city, snapshot);
         long ready = world.now() + estate.scenario.timing().lease().toNanos();
         return Optional.of(() -> world.after(Math.max(0, ready - world.now()), () -> city.power(true)));
+    }
+
+    /** The primary city's database is deleted, and its manifests make an empty one. Later a human installs it as a standby. */
+    Optional<Runnable> emptyDatabase(SimCity city) {
+        Optional<Member> primary = primaryOf(city)
+                .filter(_ -> estate.unsettled().isEmpty() && !city.fence.shown)
+                .filter(_ -> estate.witness
+                        .record()
+                        .filter(last -> last.floor().bytes() > SOON_WRITTEN)
+                        .isPresent());
+        if (primary.isEmpty()) {
+            return Optional.empty();
+        }
+        var empty = new Timeline.End(primary.get().database.log.timeline().ofAnotherSystem(), 1);
+        wipe(city);
+        primary.get().database.log = empty;
+        primary.get().database.primaryData = true;
+        return Optional.of(() -> installAsStandby(city));
+    }
+
+    private void installAsStandby(SimCity city) {
+        Optional<Member> primary = estate.witness.accepting().stream()
+                .filter(member -> member.city != city)
+                .findFirst();
+        if (primary.isEmpty()) {
+            world.after(World.S, () -> installAsStandby(city));
+            return;
+        }
+        wipe(city);
+        city.kube.initialized = false;
+        city.kube.config = city.kube.config.following(primary.get().city.index);
+    }
+
+    private void wipe(SimCity city) {
+        city.members.forEach(estate.copies::account);
+        city.members.forEach(Member::wipe);
+    }
+
+    /** As patronictl switchover does. */
+    Optional<Runnable> localSwitchover(SimCity city) {
+        return primaryOf(city)
+                .flatMap(primary -> city.members.stream()
+                        .filter(other ->
+                                other != primary && estate.replication.receives(other.database, primary.database))
+                        .findFirst()
+                        .map(candidate -> {
+                            city.kube.candidate = candidate.name;
+                            return handOver(primary, Breakage.NOTHING);
+                        }));
+    }
+
+    /** As a drain does. */
+    Optional<Runnable> podDeleted(SimCity city) {
+        return primaryOf(city).map(primary -> handOver(primary, primary::replace));
+    }
+
+    private static Runnable handOver(Member primary, Runnable then) {
+        primary.patroni.afterHandOver = Optional.of(then);
+        primary.database.stopCleanly();
+        return Breakage.NOTHING;
+    }
+
+    private Optional<Member> primaryOf(SimCity city) {
+        return estate.witness.accepting().stream()
+                .filter(member -> member.city == city && member.answering() && !member.vanished())
+                .filter(member -> member.database.state == Postgres.State.PRIMARY && !city.kube.config.standby())
+                .findFirst();
     }
 
     static void restore(SimCity city, Timeline.End snapshot) {

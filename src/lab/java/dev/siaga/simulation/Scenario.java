@@ -191,7 +191,8 @@ record Scenario(
                 alwaysWaitForFence,
                 new DiscardPolicy(discarding.mode(), Optional.empty()),
                 engine == SimEngine.PATRONI ? PatroniTraits.TRAITS : CloudNativePgTraits.TRAITS,
-                Optional.of(new City("witness")).filter(_ -> cities % 2 == 0));
+                Optional.of(new City("witness")).filter(_ -> cities % 2 == 0),
+                OptionalLong.empty());
     }
 
     /** How long after the last fault has healed an estate may take to converge. */

@@ -140,7 +140,10 @@ final class SimAgent {
         } else if (!database.primaryData) {
             ranPrimary = null;
         }
-        if (ranPrimary == member.process && !permitted() && !member.estate.mutant.is(Mutant.NO_AGENT)) {
+        if (ranPrimary == member.process
+                && !permitted()
+                && !member.estate.mutant.is(Mutant.NO_AGENT)
+                && !member.city.fence.inEffect()) {
             world().trace(() -> member.name + " is killed by its agent");
             member.kill();
         }
@@ -150,8 +153,12 @@ final class SimAgent {
     void showIn(Pod pod) {
         pod.getMetadata().setLabels(Instances.selector(ClusterPorts.CITY));
         pod.getSpec()
-                .setInitContainers(List.of(
-                        new ContainerBuilder().withName(AgentStatus.CONTAINER).build()));
+                .setInitContainers(
+                        member.city.fence.shown
+                                ? List.of()
+                                : List.of(new ContainerBuilder()
+                                        .withName(AgentStatus.CONTAINER)
+                                        .build()));
         if (!member.up() && (member.database.spoilt || member.database.diskFull)) {
             pod.getStatus()
                     .getContainerStatuses()

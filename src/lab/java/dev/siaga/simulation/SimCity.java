@@ -18,6 +18,7 @@ final class SimCity {
     final String beaconKey;
     final SimKube kube;
     final CityStorage storage;
+    final FenceBreak fence;
     final Optional<ClusterOperator> cloudNativePg;
     final List<Member> members = new ArrayList<>();
     final List<Operator> operators = new ArrayList<>();
@@ -36,6 +37,7 @@ final class SimCity {
         this.estate = estate;
         this.index = index;
         this.storage = new CityStorage(estate, this);
+        this.fence = new FenceBreak(this, estate.world);
         this.city = estate.names.get(index);
         this.name = city.name();
         this.beaconKey = Replica.KEY.beaconKey(name);

@@ -2,22 +2,32 @@ package dev.siaga.simulation;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What runs the databases of a history. */
 enum SimEngine {
     PATRONI,
     CLOUDNATIVEPG;
 
-    /** These edit Patroni's configuration or its lock, or end a stream by a restart through its REST API. */
-    private static final Set<Fault> ONLY_PATRONI =
-            Set.of(Fault.CONFIG_EDIT, Fault.UNSOUND_EDIT, Fault.STALE_LEADER, Fault.BALANCER_LATE);
+    /** These edit Patroni's configuration or its lock, or need its REST API, its bootstrap or its way to stop. */
+    private static final Set<Fault> ONLY_PATRONI = Set.of(
+            Fault.CONFIG_EDIT,
+            Fault.UNSOUND_EDIT,
+            Fault.STALE_LEADER,
+            Fault.BALANCER_LATE,
+            Fault.EMPTY_DATABASE,
+            Fault.LOCAL_SWITCHOVER,
+            Fault.POD_DELETED);
+
+    private static final Set<Fault> ONLY_CLOUDNATIVEPG = Set.of(Fault.CLOUDNATIVEPG_OPERATOR_DOWN, Fault.AGENT_CRASH);
+
+    private static final Set<Fault> ONLY_IF_NAMED = Set.of(Fault.LEASE_CHANGED, Fault.SHARD_CHANGED);
 
     /** What goes wrong with it unless faults are named. One more would change the history of every seed. */
     List<Fault> faults() {
-        return this == PATRONI
-                ? Fault.upTo(Fault.SYNC_SWITCHED_OFF)
-                : Fault.upTo(Fault.AGENT_CRASH).stream()
-                        .filter(fault -> !ONLY_PATRONI.contains(fault))
-                        .toList();
+        Set<Fault> ofTheOther = this == PATRONI ? ONLY_CLOUDNATIVEPG : ONLY_PATRONI;
+        return Stream.of(Fault.values())
+                .filter(fault -> !ofTheOther.contains(fault) && !ONLY_IF_NAMED.contains(fault))
+                .toList();
     }
 }

@@ -129,7 +129,7 @@ final class SimEstate {
     }
 
     Estate policyIn(SimCity city) {
-        return city.storage.approving(policies[city.index]);
+        return city.fence.confirming(city.storage.approving(policies[city.index]));
     }
 
     void policyIn(SimCity city, Estate policy) {
@@ -192,6 +192,9 @@ final class SimEstate {
                     accepting.stream().map(m -> m.name).toList() + " accept writes, the holder is " + holder);
         }
         Member primary = accepting.getFirst();
+        if (!primary.database.log.timeline().system.equals(Member.SYSTEM)) {
+            return Optional.of(primary.name + " is primary with another database");
+        }
         if (world.now() - lastWrite > 3 * World.S) {
             return Optional.of("no write was acknowledged for a while");
         }

@@ -197,9 +197,8 @@ final class SimKube {
 
     /** Patroni's own read, merge and write of the configuration. */
     Written configure(Config next) {
-        boolean undue = next.standby()
-                ? !config.standby() && mayLeaveStandby()
-                : !mayLeaveStandby() && (standbyHoldsLock || config.standby());
+        boolean undue =
+                next.standby() ? !config.standby() && mayLeaveStandby() : !mayLeaveStandby() && config.standby();
         if (undue && !mutant.is(Mutant.NO_GUARD) && bound) {
             return Written.DENIED;
         }

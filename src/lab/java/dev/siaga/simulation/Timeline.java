@@ -7,12 +7,23 @@ final class Timeline {
     final int number;
     final Timeline parent;
     final long begunAt;
+    final String system;
     private long[] ackedLsn = new long[64];
     private long[] ackedAt = new long[64];
     private boolean[] keeps = new boolean[64];
     private int acked;
 
     Timeline(int number, Timeline parent, long begunAt) {
+        this(number, parent, begunAt, parent == null ? Member.SYSTEM : parent.system);
+    }
+
+    /** An empty database. It has nothing in common with this one but the very beginning. */
+    Timeline ofAnotherSystem() {
+        return parent == null ? new Timeline(1, this, 0, "7000000000000000002") : parent.ofAnotherSystem();
+    }
+
+    private Timeline(int number, Timeline parent, long begunAt, String system) {
+        this.system = system;
         this.number = number;
         this.parent = parent;
         this.begunAt = begunAt;
@@ -59,6 +70,11 @@ final class Timeline {
             }
         }
         return oldest;
+    }
+
+    /** When the last write was acknowledged. */
+    long lastAcknowledged() {
+        return ackedAt[acked - 1];
     }
 
     /** How far a log ends on which timeline. */

@@ -295,6 +295,9 @@ final class Witness implements SimEtcd.Witness {
     /** I3 and I4, when a database leaves recovery. */
     void promoted(Member member, End from) {
         SimCity city = member.city;
+        if (!from.timeline().system.equals(Member.SYSTEM)) {
+            return; // it has none of the estate's data, and must not last: SimEstate.unsettled
+        }
         if (!city.kube.bound && wins.isEmpty()) {
             current = member.database.log.timeline();
             return;

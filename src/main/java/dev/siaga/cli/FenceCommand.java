@@ -10,11 +10,6 @@ import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -59,11 +54,8 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
     @Option(names = "--reason", paramLabel = "TEXT", description = "Why; it is shown wherever the city is missed.")
     private Optional<String> reason = Optional.empty();
 
-    @Option(
-            names = "--confirm",
-            paramLabel = "CITY",
-            description = "The city's name once more, instead of being asked for it.")
-    private Optional<String> confirmation = Optional.empty();
+    @Mixin
+    private TypedConfirmation confirmation;
 
     @Option(names = "--lift", description = "Allow the city to become primary again. This starts no switchover.")
     private boolean lift;
@@ -123,29 +115,15 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
     }
 
     private void confirm(FailoverPolicy policy) {
-        String typed = confirmation.orElseGet(() -> {
-            output().lines(List.of(
-                    Words.bad("This stops all writes of %s/%s in %s."
-                            .formatted(
-                                    policy.getMetadata().getNamespace(),
-                                    policy.getMetadata().getName(),
-                                    city)),
-                    "Writes that wait are lost to their clients; what wasn't streamed yet may be lost to the estate.",
-                    "Type the name of the city to go on:"));
-            return answer();
-        });
-        if (!typed.strip().equals(city)) {
-            throw new Problem("not confirmed, so nothing was done: the city's name is " + city);
-        }
-    }
-
-    private static String answer() {
-        try {
-            var in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
-            return Optional.ofNullable(in.readLine()).orElse("");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        confirmation.require(
+                city,
+                output(),
+                Words.bad("This stops all writes of %s/%s in %s."
+                        .formatted(
+                                policy.getMetadata().getNamespace(),
+                                policy.getMetadata().getName(),
+                                city)),
+                "Writes that wait are lost to their clients; what wasn't streamed yet may be lost to the estate.");
     }
 
     private static void bar(Cluster cluster, CityCluster own, String why) {

@@ -30,6 +30,7 @@ import picocli.CommandLine.ScopeType;
             Pausing.Pause.class,
             Pausing.Resume.class,
             FenceCommand.class,
+            ConfirmStoppedCommand.class,
             DrillCommand.class,
             IncidentCommand.class,
             SloCommand.class,

@@ -82,6 +82,7 @@ record ClusterOrders(
                 poller.promoting(estate) ? with(city, cluster -> resume(estate, cluster)) : Optional.empty();
             case Order.ReleaseLeaderLock _ ->
                 onlyPermitted(estate).flatMap(member -> with(city, cluster -> retarget(estate, cluster, member)));
+            case Order.StopPrimary _ -> Optional.empty(); // the agent asks every second
             case Order.ConfirmSyncStandbyNames _ -> Optional.empty(); // each poll does that
             case Order.Checkpoint _ -> Optional.empty(); // Siaga has no login here
             case Order.CloseWrites _, Order.OpenWrites _, Order.AllowRewind _ ->

@@ -88,7 +88,9 @@ public class ClusterPoller {
                         .map(pod -> MemberProbes.of(pod, AgentStatus.PORT))
                         .toList());
         settings.ifPresent(known -> estate.affairs()
-                .engineFault(fault(estate, cluster.get(), pods.get(), known).or(() -> disarmed(estate, reports))));
+                .engineFault(
+                        agentFault(estate, cluster.get(), pods.get(), known).or(() -> disarmed(estate, reports)),
+                        fault(estate, cluster.get(), known)));
         estate.observed(new Observation.Observed(at, members, settings, Polls.primaryMissing(estate, members)));
         if (cluster.isPresent()
                 && written.filter(database -> usesNames(cluster.get(), database))
@@ -213,7 +215,7 @@ public class ClusterPoller {
                                 .formatted(report.member().name(), AgentStatus.CONTAINER));
     }
 
-    private static Optional<String> fault(
+    private static Optional<String> agentFault(
             EstateRuntime estate, ClusterState cluster, List<Pod> pods, Observation.Settings settings) {
         Timing timing = estate.estate().timing();
         Optional<Pod> unfenced =
@@ -223,13 +225,18 @@ public class ClusterPoller {
                     "%s runs no fencing agent, so nothing stops it: add the annotation cnpg.io/podPatch that kubectl siaga init prints, then run kubectl cnpg restart %s"
                             .formatted(unfenced.get().getMetadata().getName(), cluster.name()));
         }
-        if (settings.timing().slowerThan(timing.lock())) {
-            return Optional.of(
-                    "a fencing agent's --retry-timeout is longer than the policy's cloudNativePG.retryTimeout: lower it, or raise that in the policy of every city");
-        }
+
         if (settings.clockSkew().compareTo(timing.margin()) > 0) {
             return Optional.of(
                     "the clock of an instance differs from the operator's by more than lease.margin: synchronise the Nodes' clocks");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> fault(EstateRuntime estate, ClusterState cluster, Observation.Settings settings) {
+        if (settings.timing().slowerThan(estate.estate().timing().lock())) {
+            return Optional.of(
+                    "a fencing agent's --retry-timeout is longer than the policy's cloudNativePG.retryTimeout: lower it, or raise that in the policy of every city");
         }
         return ClusterRequirements.unmet(cluster, estate.estate(), estate.self()).stream()
                 .findFirst();

@@ -12,6 +12,9 @@ public sealed interface Order {
     /** Makes a promotion visible to clients sooner. */
     record PublishPrimary() implements Order {}
 
+    /** Makes the engine notice at once that the permit has ended. */
+    record StopPrimary() implements Order {}
+
     /** Takes the leader lock from any member but the one that the permit names. */
     record ReleaseLeaderLock() implements Order {}
 

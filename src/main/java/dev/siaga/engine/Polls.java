@@ -32,10 +32,7 @@ public final class Polls {
 
     /** Call it before the request, and give it the answer: a member is compared with what it had reported before it was asked. */
     public static Consumer<Member> olderDataCheck(EstateRuntime estate) {
-        // In a pause a human may restore a backup on purpose.
-        Optional<EpochRecord> held = estate.reading()
-                .heldBy(estate.self())
-                .filter(_ -> !estate.estate().paused());
+        Optional<EpochRecord> held = estate.reading().heldBy(estate.self());
         return member -> {
             if (member instanceof Member.Running running
                     && held.filter(before -> OlderData.shownBy(running, before)).isPresent()) {

@@ -41,6 +41,7 @@ public final class CityAffairs {
     private volatile Optional<Finding> scaled = Optional.empty();
     private volatile Optional<String> locked = Optional.empty();
     private volatile Optional<String> engineFault = Optional.empty();
+    private volatile Optional<String> agentFault = Optional.empty();
     private volatile Optional<String> unpermitted = Optional.empty();
     private volatile Optional<String> passing = Optional.empty();
     private volatile Optional<Finding> load = Optional.empty();
@@ -78,9 +79,25 @@ public final class CityAffairs {
                 .or(() -> patroni.flatMap(settings -> PatroniFence.fault(settings, timing, known.place("ttl"))));
     }
 
-    /** What the last poll has found that makes the fence unsound, with the remedy. */
-    public void engineFault(Optional<String> found) {
-        engineFault = found;
+    /** Why Patroni as it is set may not stop a primary, with the remedy. */
+    Optional<String> failsToStop(Observation.Settings patroni, Timing timing) {
+        return PatroniFence.failsToStop(
+                patroni, timing, maker.orElse(Maker.NONE).place("ttl"));
+    }
+
+    /**
+     * What the last poll has found, with the remedy.
+     *
+     * @param ofAgents why the fencing agents may not stop a primary
+     * @param other why this city may not be promoted although they do
+     */
+    public void engineFault(Optional<String> ofAgents, Optional<String> other) {
+        agentFault = ofAgents;
+        engineFault = ofAgents.or(() -> other);
+    }
+
+    Optional<String> agentFault() {
+        return agentFault;
     }
 
     Optional<String> engineFault() {

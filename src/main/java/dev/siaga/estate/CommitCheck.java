@@ -119,6 +119,11 @@ public final class CommitCheck {
         return agrees;
     }
 
+    /** Whether PostgreSQL has just answered by SQL that commits wait. Patroni shows that only while a standby streams. */
+    public synchronized boolean confirmedBySql() {
+        return agrees && answer.filter(CommitSettings.Read.class::isInstance).isPresent();
+    }
+
     /** Why the last poll by SQL failed. */
     public synchronized Optional<String> pollFailure() {
         return answer.flatMap(

@@ -34,6 +34,9 @@ public final class EstateMapping {
     /** The annotation of a FailoverPolicy by which a human approves one discard in that city; its value is the discard's ID. */
     public static final String APPROVED = "siaga.dev/approved-discard";
 
+    /** The annotation of a FailoverPolicy by which a human confirms that a primary has stopped; its value is that primary's epoch. */
+    public static final String CONFIRMED_STOPPED = "siaga.dev/confirmed-stopped";
+
     private EstateMapping() {}
 
     /** What the manifests of one policy amount to in this city. */
@@ -62,7 +65,7 @@ public final class EstateMapping {
         }
         try {
             return new Mapped.Usable(
-                    estate(spec, byName, requested(policy), discard(policy), self),
+                    estate(policy, byName, self),
                     local(
                             policy.getMetadata().getNamespace(),
                             byName.get(self.name()),
@@ -126,12 +129,8 @@ public final class EstateMapping {
                 .map(s -> new Estate.SwitchoverRequest(new City(s.to()), s.id()));
     }
 
-    private static Estate estate(
-            FailoverPolicySpec spec,
-            Map<String, CityClusterSpec> clusters,
-            Optional<Estate.SwitchoverRequest> requested,
-            DiscardPolicy discard,
-            City self) {
+    private static Estate estate(FailoverPolicy policy, Map<String, CityClusterSpec> clusters, City self) {
+        FailoverPolicySpec spec = policy.getSpec();
         Map<City, Estate.Upstream> upstreams = new HashMap<>();
         spec.cities().forEach(city -> {
             var primary = DatabaseAddress.ofPrimary(clusters.get(city).streaming());
@@ -147,7 +146,7 @@ public final class EstateMapping {
                 Boolean.TRUE.equals(spec.paused()),
                 Boolean.TRUE.equals(spec.dryRun()),
                 "Automatic".equals(spec.failback()) ? Estate.Failback.AUTOMATIC : Estate.Failback.MANUAL,
-                requested,
+                requested(policy),
                 Map.copyOf(upstreams),
                 "MovePrimary".equals(spec.onServicesDown())
                         ? Estate.OnServicesDown.MOVE_PRIMARY
@@ -155,9 +154,20 @@ public final class EstateMapping {
                 TrafficMapping.nearest(spec, clusters, self),
                 commits(spec),
                 Boolean.TRUE.equals(spec.fence().alwaysWait()),
-                discard,
+                discard(policy),
                 agents ? CloudNativePgTraits.TRAITS : PatroniTraits.TRAITS,
-                Optional.ofNullable(spec.witness()).map(City::new));
+                Optional.ofNullable(spec.witness()).map(City::new),
+                confirmedStopped(policy));
+    }
+
+    /** A value that is no epoch confirms nothing. The status then goes on naming the command that writes one. */
+    private static OptionalLong confirmedStopped(FailoverPolicy policy) {
+        return Optional.ofNullable(policy.getMetadata().getAnnotations())
+                .map(all -> all.get(CONFIRMED_STOPPED))
+                .filter(epoch -> epoch.matches("[0-9]{1,18}"))
+                .stream()
+                .mapToLong(Long::parseLong)
+                .findFirst();
     }
 
     private static DiscardPolicy discard(FailoverPolicy policy) {

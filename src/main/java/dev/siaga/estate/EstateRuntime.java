@@ -3,11 +3,15 @@ package dev.siaga.estate;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WorkQueue;
+import dev.siaga.rules.failover.fencing.BrokenFence;
+import dev.siaga.rules.failover.fencing.FenceCheck;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.Streams;
 import dev.siaga.rules.failover.report.HeartbeatFactory;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.City;
@@ -246,6 +250,36 @@ public final class EstateRuntime {
                 .or(() -> permit() instanceof Permit.Absent ? Optional.empty() : guard.fault());
     }
 
+    /**
+     * Why a primary of this city may go on writing after its permit has expired.
+     *
+     * @param recorded what the quorum knows. It stands until a poll shows the whole fence working: a primary that doesn't
+     *     answer may not have read a change of the configuration
+     */
+    public Optional<String> fenceFault(Optional<String> recorded) {
+        Observation seen = evidence();
+        Optional<String> ofGuard = permit() instanceof Permit.Absent ? Optional.empty() : guard.fault();
+        boolean checked = !FenceCheck.unchecked(ofGuard);
+        boolean complete = checked
+                && seen.settings().isPresent()
+                && (seen.running(Member.Role.PRIMARY).isPresent() || seen.certainlyReadOnly());
+        return seen.settings()
+                .flatMap(settings -> local().cloudNativePg()
+                        ? affairs.agentFault()
+                        : affairs.failsToStop(settings, estate().timing()))
+                .or(() -> ofGuard.filter(_ -> checked))
+                .or(() -> recorded.filter(_ -> !complete));
+    }
+
+    /** The permit, unless nothing can be concluded from its end. */
+    private Permit provablePermit(Instant now) {
+        boolean provable = reading()
+                .epoch()
+                .filter(last -> !last.fenceWorks() && !BrokenFence.allowsReport(snapshot(now), last))
+                .isEmpty();
+        return provable ? permit.provable() : new Permit.Primary(permit().epoch(), Instant.MAX);
+    }
+
     /** How long an answer of the quorum is waited for: three must fit into a lease. */
     public Duration patience() {
         return estate().timing().lease().dividedBy(3);
@@ -263,9 +297,11 @@ public final class EstateRuntime {
     public synchronized Heartbeat report(Instant now) {
         HighestEpoch.Known known = highest.known();
         Heartbeat heartbeat = HeartbeatFactory.of(
-                        self, estate().timing(), permit.provable(), evidence(), now, known.epoch(), unsound())
+                        self, estate().timing(), provablePermit(now), evidence(), now, known.epoch(), unsound())
                 .standing(affairs.standing()
-                        .failedAsPrimary(lastReign.balked(this, now))
+                        .failedAsPrimary(
+                                lastReign.balked(this, now) || seen.starts().hasOlderData())
+                        .primaryUnreachable(primaryUnreachable())
                         .unsteady(HeartbeatFactory.unsteady(evidence(), local().slot())))
                 .highestHolder(known.holder());
         return heartbeat.receiving(
@@ -273,6 +309,16 @@ public final class EstateRuntime {
                 estate().commits().synchronous()
                         ? HeartbeatFactory.says(snapshot(now), heartbeat, streams.said(reading(), self, evidence()))
                         : Optional.empty());
+    }
+
+    /** Only where commits wait is the primary's address probed often enough to tell. */
+    private boolean primaryUnreachable() {
+        return estate().commits().synchronous()
+                && !evidence().streaming().orElse(false)
+                && reading()
+                        .holder()
+                        .filter(h -> ways.lostFor(h.city()).compareTo(Streams.LATELY) >= 0)
+                        .isPresent();
     }
 
     /** What is known of the streams from and to this city. */
@@ -303,6 +349,7 @@ public final class EstateRuntime {
                 local().slot(),
                 streams.streams(evidence(), sight.holderLost(ways)),
                 seen.starts().starts(evidence()),
-                affairs.storage().known());
+                affairs.storage().known(),
+                sight.silence(estate().others(self)));
     }
 }

@@ -5,16 +5,21 @@ import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.QuorumSilence;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** What the quorum said of one estate at the last look, and for how long this replica has seen what it sees, on its own clock. */
 public final class QuorumSight {
     /** A quorum that has lost its leader answers again within this time. */
     static final Duration ELECTION = Duration.ofSeconds(5);
+
+    /** A city polls its database before its heartbeat, and the heartbeat is read here after it. */
+    private static final Duration POLL_AND_READ = Duration.ofSeconds(2);
 
     /** The first question also loads classes and opens a connection: on a busy Node it may run out of time for that alone. */
     static final int FIRST_QUESTIONS = 2;
@@ -231,7 +236,21 @@ public final class QuorumSight {
                         holderGoneFor(),
                         renewals.age(),
                         view(),
-                        arrivals.knownFor(timing.resolution())));
+                        arrivals.knownFor(timing.resolution().plus(POLL_AND_READ))));
+    }
+
+    /** The first questions of a new replica prove no partition: a restart of the operator must not stop the primary. */
+    synchronized QuorumSilence silence(List<City> others) {
+        Duration time = renewals.unansweredFor();
+        return firstQuestions > 0 || !time.isPositive()
+                ? QuorumSilence.NONE
+                : new QuorumSilence(
+                        time,
+                        others.stream()
+                                .map(reading.beacons()::get)
+                                .filter(Objects::nonNull)
+                                .flatMap(city -> city.leader().stream())
+                                .toList());
     }
 
     private Quorum.View view() {

@@ -21,6 +21,7 @@ final class RenewalSight {
     /** When the first question was begun since the last answer. */
     private OptionalLong askedFirst = OptionalLong.empty();
 
+    private Duration stalledBefore = Duration.ZERO;
     private Optional<Glimpse> glimpse = Optional.empty();
 
     RenewalSight(OperatorClock clock) {
@@ -30,7 +31,15 @@ final class RenewalSight {
     }
 
     void asked(long at) {
+        stalledBefore = askedFirst.isPresent() ? stalledBefore : clock.stalled();
         askedFirst = OptionalLong.of(askedFirst.orElse(at));
+    }
+
+    /** For how long no question has been answered, although this replica was able to read an answer. */
+    Duration unansweredFor() {
+        return askedFirst.isEmpty()
+                ? Duration.ZERO
+                : since(askedFirst.getAsLong()).minus(clock.stalled().minus(stalledBefore));
     }
 
     /** Once for each wait: while there is no leader, nothing more is written. */

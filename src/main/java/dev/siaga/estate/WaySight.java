@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,12 +22,12 @@ public final class WaySight {
 
     /**
      * @param askedAt when the last question was begun
-     * @param missed how many in a row were not answered, up to that one
+     * @param missedSince when the first of those that were not answered in a row was begun
      * @param answers how long the last answers took, the newest first
      */
-    private record Way(long askedAt, long missed, List<Duration> answers) {
+    private record Way(long askedAt, OptionalLong missedSince, List<Duration> answers) {
         boolean there() {
-            return missed == 0;
+            return missedSince.isEmpty();
         }
     }
 
@@ -40,8 +41,9 @@ public final class WaySight {
             List<Duration> answers = Stream.concat(roundTrip.stream(), earlier.stream())
                     .limit(LAST)
                     .toList();
-            long missed = before == null ? 0 : before.missed();
-            return new Way(askedAt, roundTrip.isPresent() ? 0 : missed + 1, answers);
+            long missedSince = before == null ? askedAt : before.missedSince().orElse(askedAt);
+            return new Way(
+                    askedAt, roundTrip.isPresent() ? OptionalLong.empty() : OptionalLong.of(missedSince), answers);
         });
     }
 
@@ -57,6 +59,14 @@ public final class WaySight {
     public boolean lost(City city, long since) {
         Way way = ways.get(city);
         return way != null && !way.there() && !way.answers().isEmpty() && way.askedAt() - since >= 0;
+    }
+
+    /** For how long every question has gone unanswered. Zero if none was ever answered: the operator may have no way there. */
+    Duration lostFor(City city) {
+        Way way = ways.get(city);
+        return way == null || way.answers().isEmpty()
+                ? Duration.ZERO
+                : Duration.ofNanos(way.askedAt() - way.missedSince().orElse(way.askedAt()));
     }
 
     /** Whether the last question was answered. */

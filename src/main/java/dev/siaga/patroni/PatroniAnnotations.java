@@ -83,6 +83,15 @@ public class PatroniAnnotations {
                 .map(lock -> lock.getMetadata().getResourceVersion());
     }
 
+    /** Empty also if the API server doesn't answer: a poll must show the members all the same. */
+    public Optional<LocalSwitchover> switchover(LocalCity city) {
+        try {
+            return PatroniStore.switchover(city.scope(), source(city));
+        } catch (KubernetesClientException _) {
+            return Optional.empty();
+        }
+    }
+
     /** What this member keeps for others. Empty unless it has the lock: only that one tells. */
     Optional<Retention> retention(LocalCity city, String leader) {
         return PatroniStore.lock(city.scope(), source(city))

@@ -7,6 +7,7 @@ import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
@@ -41,6 +42,10 @@ public class PatroniOrders {
         return switch (order) {
             case Order.Promote _ -> changeRole(estate, ConfigPatch.promote());
             case Order.PublishPrimary _ -> done(() -> publishPrimary(estate));
+            case Order.StopPrimary _ ->
+                done(() -> estate.evidence()
+                        .running(Member.Role.PRIMARY)
+                        .ifPresent(primary -> changes.wake(estate, primary.name())));
             case Order.ReleaseLeaderLock _ -> done(() -> releaseLeaderLock(estate));
             case Order.Follow(var upstream, var slot) ->
                 changeRole(estate, ConfigPatch.follow(upstream.host(), upstream.port(), slot));
@@ -101,6 +106,10 @@ public class PatroniOrders {
     private void releaseLeaderLock(EstateRuntime estate) {
         if (estate.evidence() instanceof Observation.Observed seen && seen.certainlyReadOnly() && seen.unpaused()) {
             estate.permitSight().onlyLeader(seen.at()).ifPresent(member -> notes.unlockFor(estate.local(), member));
+            // A member that was refused the lock would try again only in its next loop.
+            if (seen.leaderless() && estate.permit() instanceof Permit.Primary permit) {
+                permit.member().filter(seen::runs).ifPresent(member -> changes.wake(estate, member));
+            }
         }
     }
 

@@ -47,14 +47,21 @@ public class PatroniPoller {
     private final PatroniClient patroni;
     private final PatroniMembers members;
     private final MemberPoller question;
+    private final PatroniAnnotations notes;
     private final CityNodes nodes;
     private final ExecutorService threads;
 
     @Inject
-    PatroniPoller(PatroniClient patroni, PatroniMembers members, CityNodes nodes, PostgresProbe probe) {
+    PatroniPoller(
+            PatroniClient patroni,
+            PatroniMembers members,
+            PatroniAnnotations notes,
+            CityNodes nodes,
+            PostgresProbe probe) {
         this(
                 patroni,
                 members,
+                notes,
                 nodes,
                 (host, port) -> probe.listens(host, port, PATIENCE),
                 Executors.newVirtualThreadPerTaskExecutor());
@@ -64,12 +71,14 @@ public class PatroniPoller {
     public PatroniPoller(
             PatroniClient patroni,
             PatroniMembers members,
+            PatroniAnnotations notes,
             CityNodes nodes,
             ShutdownProbe.Question databases,
             ExecutorService threads) {
         this.patroni = patroni;
         this.members = members;
         this.question = new MemberPoller(patroni, members, new ShutdownProbe(databases));
+        this.notes = notes;
         this.nodes = nodes;
         this.threads = threads;
     }
@@ -134,7 +143,8 @@ public class PatroniPoller {
                         .toList());
         Answers answers = ask(estate, pods, silent);
         List<Result> looks = answers.looks();
-        List<Member> seen = looks.stream().map(Result::member).toList();
+        List<Member> seen =
+                inSwitchover(estate, looks.stream().map(Result::member).toList());
         Optional<Observation.Settings> settings = answers.configured()
                 .map(s -> maker.filter(m -> m.moves() != Maker.Moves.BY_PATRONI).isPresent() ? s.awaitingByOthers() : s)
                 .map(c -> c.measured(MemberSummary.skew(looks), MemberSummary.oldestVersion(looks)));
@@ -148,6 +158,23 @@ public class PatroniPoller {
         estate.looks().lookedClosely(answers.configured().map(known -> new CloseLook(began, pods, known)));
         followTimeline(estate, observation);
         nodes.placement(estate.local(), pods, seen).ifPresent(estate.affairs()::placed);
+    }
+
+    /** It matters only while Siaga chooses between the replicas of a city whose commits wait. */
+    private List<Member> inSwitchover(EstateRuntime estate, List<Member> seen) {
+        boolean chooses = estate.permit() instanceof Permit.Primary
+                && estate.estate().commits().synchronous()
+                && !estate.evidence().standsBy()
+                && seen.stream().noneMatch(Member::seenUp)
+                && seen.stream()
+                                .filter(member -> member.running(Member.Role.REPLICA))
+                                .count()
+                        > 1;
+        return chooses
+                ? notes.switchover(estate.local())
+                        .map(request -> request.applyTo(seen))
+                        .orElse(seen)
+                : seen;
     }
 
     private Answers ask(EstateRuntime estate, List<Pod> pods, Optional<Result> silent) {

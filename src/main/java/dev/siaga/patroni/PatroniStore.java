@@ -39,10 +39,25 @@ public final class PatroniStore {
                 .max(Comparator.comparing(PatroniStore::renewed));
     }
 
+    /** Patroni empties the annotations of a request when a member has taken the lock. */
+    static Optional<LocalSwitchover> switchover(String scope, Source source) {
+        return Stream.<Class<? extends HasMetadata>>of(Endpoints.class, ConfigMap.class)
+                .flatMap(kind -> source.find(kind, scope + "-failover").map(HasMetadata.class::cast).stream())
+                .map(request -> new LocalSwitchover(text(request, LEADER), text(request, "member")))
+                .filter(request ->
+                        request.leader().isPresent() || request.candidate().isPresent())
+                .findFirst();
+    }
+
+    private static Optional<String> text(HasMetadata object, String annotation) {
+        return Optional.ofNullable(object.getMetadata().getAnnotations())
+                .map(all -> all.get(annotation))
+                .filter(text -> !text.isEmpty());
+    }
+
     /** Who has this lock, or had it last and didn't give it back. */
     static Optional<String> leader(HasMetadata lock) {
-        return Optional.ofNullable(lock.getMetadata().getAnnotations().get(LEADER))
-                .filter(name -> !name.isEmpty());
+        return text(lock, LEADER);
     }
 
     /** Whether nobody had this lock at that time, nor has taken it since. */

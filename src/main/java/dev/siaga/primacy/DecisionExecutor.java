@@ -80,7 +80,9 @@ class DecisionExecutor {
                                         n.to(), n.id(), estate.clock().now(), false))),
                         "the quorum did not take the note");
             case AbortSwitchover c -> callOff(estate, c.epoch());
-            case StepDown s -> unless(standingBy.stepDown(estate, s.epoch(), s.reason()), ANOTHER_WROTE);
+            case StepDown s -> stepDown(estate, s);
+            case FailoverDecision.RecordStopped r ->
+                unless(primacy.recordStopped(estate, basis, r.epoch()), "the quorum did not record the confirmation");
             case FailoverDecision.DeleteUnfencedPods e ->
                 engine.execute(estate, new Order.DeletePods(e.members(), e.startedBefore()));
             case Release r ->
@@ -144,6 +146,15 @@ class DecisionExecutor {
             }
             default -> Optional.empty();
         };
+    }
+
+    /** A permit that has expired is closed too: a member whose clock is behind could still renew its lock. */
+    private Optional<String> stepDown(EstateRuntime estate, StepDown decision) {
+        boolean expired = estate.permit() instanceof Permit.Primary permit
+                && permit.endedAt(estate.clock().now());
+        boolean ended =
+                expired ? standingBy.mayTurn(estate) : standingBy.stepDown(estate, decision.epoch(), decision.reason());
+        return unless(ended, ANOTHER_WROTE).or(() -> engine.execute(estate, new Order.StopPrimary()));
     }
 
     private Optional<String> restartInRecovery(EstateRuntime estate) {

@@ -15,11 +15,7 @@ import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumParser;
 import dev.siaga.quorum.QuorumWrites;
 import dev.siaga.quorum.Sessions;
-import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
 import dev.siaga.rules.failover.model.EpochRecord;
-import dev.siaga.rules.failover.model.Lsn;
-import dev.siaga.rules.failover.model.Member;
-import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.failover.model.Timing;
 import java.util.Collections;
 import java.util.Map;
@@ -76,7 +72,7 @@ final class HoldingProof {
 
     private Outcome send(EstateRuntime estate, Written last, Sessions.Proof session, boolean moves, Timing timing) {
         long over = last.revision();
-        EpochRecord next = advanced(estate, last.record(), timing);
+        EpochRecord next = RenewedRecord.of(estate, last.record(), timing);
         boolean reads = lastRead(estate, timing).isPresent();
         if (!(quorum.apply(estate, renewal(estate, session, moves, over, next, reads))
                 instanceof QuorumAnswer.Answered<TxnResult>(TxnResult result, Revision at))) {
@@ -117,6 +113,7 @@ final class HoldingProof {
 
     private static boolean onlyRenewed(EpochRecord read, EpochRecord now) {
         return read.renewed(now.timeline(), now.position(), now.floor(), now.fenceGrace(), now.lease(), now.timelines())
+                .with(now.conditions())
                 .equals(now);
     }
 
@@ -157,36 +154,5 @@ final class HoldingProof {
         return pair(refusal, key.epochKey())
                 .flatMap(pair -> QuorumParser.epoch(pair.value())
                         .map(record -> new Told(record, new Revision(at.cluster(), pair.modRevision()))));
-    }
-
-    /**
-     * The epoch's record follows the primary: its timeline, its position, and the position a recovery point ago. Whoever suspected the holder is told that it lives, unless
-     * its database doesn't.
-     */
-    private static EpochRecord advanced(EstateRuntime estate, EpochRecord last, Timing timing) {
-        Optional<Member.Running> primary = estate.evidence()
-                .running(Member.Role.PRIMARY)
-                .filter(p -> SystemIdMismatch.counts(last, p.systemIdentifier(), p.position()))
-                .filter(_ -> !estate.looks().starts().hasOlderData());
-        EpochRecord record =
-                primary.map(p -> SystemIdMismatch.afterUpgrade(last, p)).orElse(last);
-        Lsn position = primary.map(Member.Running::position).orElse(record.position());
-        EpochRecord renewed = record.renewed(
-                primary.map(Member.Running::timeline).filter(t -> t > 0).orElse(record.timeline()),
-                position,
-                primary.isPresent() ? estate.positions().floor(position, timing.recoveryPoint()) : record.floor(),
-                timing.fenceGrace(estate.evidence()),
-                timing.lease(),
-                lineage(estate, record, primary));
-        return primary.isPresent() ? renewed.received(record.syncStandbys().heard()) : renewed;
-    }
-
-    /** The timeline of the primary began in the epoch of this record, unless an earlier one has it: this transaction proves who holds it. */
-    private static TimelineHistory lineage(EstateRuntime estate, EpochRecord record, Optional<Member.Running> primary) {
-        return estate.timeline()
-                .began()
-                .filter(b -> primary.filter(p -> p.timeline() == b.timeline()).isPresent())
-                .map(record::timelinesWith)
-                .orElse(record.timelines());
     }
 }

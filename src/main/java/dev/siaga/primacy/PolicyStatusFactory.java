@@ -198,6 +198,7 @@ final class PolicyStatusFactory {
                         s.estate()
                                 .engine()
                                 .promotionProtection(s.observation(), s.estate().timing())),
+                RpoCondition.of(conditions, s.estate()),
                 writesOpen(
                         conditions,
                         s.observation()

@@ -28,6 +28,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The changes of primacy, each one step that takes effect wholly or not at all and answers whether it did: winning an epoch and giving it
@@ -138,7 +139,16 @@ public class Primacy {
                 .then(
                         new Operation.Delete(key.holderKey()),
                         QuorumWrites.beacon(estate, fenced ? heartbeat.fenced(epoch) : heartbeat, session.get()),
-                        QuorumWrites.epoch(key, stopped.downFor(estate.downtime())));
+                        QuorumWrites.epoch(
+                                key,
+                                stopped.downFor(estate.downtime())
+                                        .with(
+                                                fenced
+                                                        ? RenewedRecord.withoutPrimary(
+                                                                estate,
+                                                                stopped.conditions()
+                                                                        .stopped())
+                                                        : stopped.conditions())));
         return etcd.applied(txn, estate.patience());
     }
 
@@ -191,12 +201,22 @@ public class Primacy {
 
     /** Writes down who has an epoch's commits, or that its holder is suspected: over the record that this was decided from, so that a holder which renews comes first. */
     public boolean receipts(EstateRuntime estate, QuorumReading seen, long epoch, SyncStandbySet syncStandbys) {
+        return rewrite(estate, seen, epoch, record -> record.received(syncStandbys));
+    }
+
+    /** Tells the other cities of a human's confirmation, which only this city's policy may have. */
+    public boolean recordStopped(EstateRuntime estate, QuorumReading seen, long epoch) {
+        return rewrite(
+                estate, seen, epoch, record -> record.with(record.conditions().stopped()));
+    }
+
+    private boolean rewrite(EstateRuntime estate, QuorumReading seen, long epoch, UnaryOperator<EpochRecord> change) {
         EstateKey key = estate.key();
         return seen.epoch()
                 .filter(e -> e.epoch() == epoch)
                 .filter(e -> etcd.applied(
                         Txn.when(new Compare.ModifiedAt(key.epochKey(), seen.epochRevision()))
-                                .then(QuorumWrites.epoch(key, e.received(syncStandbys))),
+                                .then(QuorumWrites.epoch(key, change.apply(e))),
                         estate.patience()))
                 .isPresent();
     }

@@ -2,7 +2,9 @@ package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
+import dev.siaga.rules.failover.CityState;
 import dev.siaga.rules.failover.eligibility.CandidateRanking;
+import dev.siaga.rules.failover.fencing.BrokenFence;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
@@ -47,6 +49,7 @@ class PrimacyMetrics {
     private final Gauges lag;
     private final Gauges evidence;
     private final Gauges fence;
+    private final Gauges unconfirmed;
     private final Gauges witness;
     private final Gauges candidates;
     private final LossMetrics losses;
@@ -67,6 +70,9 @@ class PrimacyMetrics {
                 "Replication lag of a city in bytes, from the last known position of the primary");
         evidence = gauge("siaga.evidence.age.seconds", "How long ago this city's own Patroni cluster was last seen");
         fence = gauge("siaga.fence.sound", "1 while this city's fence can be relied on");
+        unconfirmed = gauge(
+                "siaga.fence.unconfirmed",
+                "1 while a failover waits until a human confirms that the old primary has stopped");
         candidates = gauge("siaga.candidates", "Cities that could take over now without losing more than the RPO");
         witness = gauge("siaga.witness.reachable", "1 while the witness answers this city; absent without a witness");
         losses = new LossMetrics(registry);
@@ -117,6 +123,7 @@ class PrimacyMetrics {
         rows(lag, PrimacyMetrics::lags);
         rows(evidence, r -> own(r, age(r)));
         rows(fence, r -> own(r, r.seen.ineligibleReason().isEmpty() ? 1 : 0));
+        rows(unconfirmed, r -> own(r, awaitsConfirmation(r.seen) ? 1 : 0));
         rows(candidates, PrimacyMetrics::successors);
         rows(witness, r -> r.estate.affairs().witnessAnswers().stream().flatMap(answers -> own(r, answers ? 1 : 0)));
         losses.tell();
@@ -205,6 +212,12 @@ class PrimacyMetrics {
         return seen.permit() instanceof Permit.Primary p
                 ? Math.max(0, Duration.between(seen.now(), p.until()).toMillis() / 1000.0)
                 : 0;
+    }
+
+    private static boolean awaitsConfirmation(Snapshot seen) {
+        return seen.quorum() instanceof Quorum.Reachable q
+                && CityState.of(seen) instanceof CityState.AwaitingFence(var _, var last)
+                && BrokenFence.blocks(last, q);
     }
 
     private static boolean refuses(Snapshot seen) {

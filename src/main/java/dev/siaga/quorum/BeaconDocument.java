@@ -50,7 +50,8 @@ record BeaconDocument(
         String leader,
         SealDocument seal,
         Boolean witnessDown,
-        Long unreplayed) {
+        Long unreplayed,
+        Boolean primaryUnreachable) {
     Heartbeat parse() {
         return new Heartbeat(
                 new City(city),
@@ -71,7 +72,8 @@ record BeaconDocument(
                         watched().weaknesses(),
                         balked,
                         unsteady,
-                        Boolean.TRUE.equals(witnessDown)),
+                        Boolean.TRUE.equals(witnessDown),
+                        Boolean.TRUE.equals(primaryUnreachable)),
                 Optional.ofNullable(highestHolder).map(City::new),
                 Optional.ofNullable(leader),
                 Optional.ofNullable(seal).map(SealDocument::parse),
@@ -104,7 +106,8 @@ record BeaconDocument(
                 b.leader().orElse(null),
                 b.receiverStopped().map(SealDocument::of).orElse(null),
                 b.standing().witnessDown() ? true : null,
-                b.unreplayed() == 0 ? null : b.unreplayed());
+                b.unreplayed() == 0 ? null : b.unreplayed(),
+                b.standing().primaryUnreachable() ? true : null);
     }
 
     QuorumSight.Reported sight() {

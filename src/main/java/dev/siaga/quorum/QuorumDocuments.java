@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.failover.model.Quorum;
@@ -54,7 +55,10 @@ public final class QuorumDocuments {
             List<WinDocument> wins,
             Long downMillis,
             Integer shortReigns,
-            ReceiptsDocument receipts) {
+            ReceiptsDocument receipts,
+            String fenceFault,
+            Long failoverFloor,
+            Boolean unreachable) {
         public EpochRecord parse() {
             return new EpochRecord(
                     epoch,
@@ -78,7 +82,11 @@ public final class QuorumDocuments {
                                     .toList()),
                     Duration.ofMillis(downMillis == null ? 0 : downMillis),
                     shortReigns == null ? 0 : (int) atLeast(0, "shortReigns", shortReigns),
-                    receipts == null ? SyncStandbySet.NONE : receipts.parse());
+                    receipts == null ? SyncStandbySet.NONE : receipts.parse(),
+                    new FailoverConditions(
+                            Optional.ofNullable(fenceFault),
+                            failoverFloor == null ? Lsn.ZERO : new Lsn(failoverFloor),
+                            Boolean.TRUE.equals(unreachable)));
         }
 
         static EpochDocument of(EpochRecord r) {
@@ -98,7 +106,12 @@ public final class QuorumDocuments {
                     r.timelines().wins().stream().map(WinDocument::of).toList(),
                     r.down().isZero() ? null : r.down().toMillis(),
                     r.shortTerms() == 0 ? null : r.shortTerms(),
-                    ReceiptsDocument.of(r.syncStandbys()));
+                    ReceiptsDocument.of(r.syncStandbys()),
+                    r.conditions().fenceFault().orElse(null),
+                    r.conditions().floor().equals(Lsn.ZERO)
+                            ? null
+                            : r.conditions().floor().bytes(),
+                    r.conditions().unreachable() ? true : null);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
@@ -70,7 +71,14 @@ public final class QuorumWrites {
                 last.filter(l -> l.leadsTo(epoch))
                         .map(l -> shortReigns(l, win.handed(), estate))
                         .orElse(0),
-                receipts(estate, last.filter(l -> l.leadsTo(epoch))));
+                receipts(estate, last.filter(l -> l.leadsTo(epoch))),
+                new FailoverConditions(
+                                estate.fenceFault(Optional.empty()),
+                                last.filter(l -> l.leadsTo(epoch))
+                                        .map(l -> l.conditions().floor())
+                                        .orElse(Lsn.ZERO),
+                                false)
+                        .withFloorAtMost(position));
     }
 
     private static int shortReigns(EpochRecord last, boolean handed, EstateRuntime estate) {

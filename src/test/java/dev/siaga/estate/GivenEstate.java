@@ -14,6 +14,7 @@ import dev.siaga.quorum.QuorumParser;
 import dev.siaga.rules.failover.fencing.LivenessProbe;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
@@ -124,7 +125,8 @@ public final class GivenEstate {
                 TimelineHistory.UNKNOWN,
                 Duration.ZERO,
                 0,
-                SyncStandbySet.NONE);
+                SyncStandbySet.NONE,
+                FailoverConditions.NONE);
     }
 
     /** Of a quorum that was never rebuilt. */

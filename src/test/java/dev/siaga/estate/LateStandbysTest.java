@@ -60,8 +60,9 @@ class LateStandbysTest {
         renewed(100, 50, 110);
         renewed(140, 140, 110);
         renewed(160, 140, 110);
+        renewed(180, 140, 110);
 
-        assertEquals(LATE, renewed(180, 140, 110));
+        assertEquals(LATE, renewed(200, 140, 110));
     }
 
     @Test

@@ -26,7 +26,7 @@ class AdmissionManifestTest {
         byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
 
         assertEquals(
-                "5628bbb6439a065e of revision 6",
+                "b3bbecfe59d017e6 of revision 7",
                 HexFormat.of().formatHex(digest, 0, 8) + " of revision " + AdmissionManifest.revision(PRIMACY));
     }
 

@@ -30,8 +30,13 @@ abstract class ObservedCity {
 
     final EstateRuntime jakarta = GivenEstate.at(clock);
     final PatroniMembers members = new Members();
-    final PatroniPoller observer =
-            new PatroniPoller(patroni, members, new NoNodes(), (_, _) -> Listening.YES, new CallersThread());
+    final PatroniPoller observer = new PatroniPoller(
+            patroni,
+            members,
+            new PatroniAnnotations(null),
+            new NoNodes(),
+            (_, _) -> Listening.YES,
+            new CallersThread());
 
     static Pod pod(String name, String role, long position) {
         return new PodBuilder()

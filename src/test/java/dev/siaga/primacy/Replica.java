@@ -18,6 +18,7 @@ import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Shard;
+import dev.siaga.patroni.LocalSwitchover;
 import dev.siaga.patroni.OperatorResource;
 import dev.siaga.patroni.PatroniMembers;
 import dev.siaga.patroni.PatroniParts;
@@ -105,6 +106,9 @@ public final class Replica {
         /** Takes Patroni's lock from whoever has it, but for this member. */
         boolean unlockFor(String member);
 
+        /** What Patroni was asked for, and hasn't finished. */
+        Optional<LocalSwitchover> switchover();
+
         /** Whether Patroni's configuration makes this city a standby cluster. */
         boolean standsBy();
     }
@@ -152,7 +156,7 @@ public final class Replica {
         parts.members = members;
         parts.notes = new StandIns.Noted(api);
         parts.resources = new OperatorResource(null, null, members);
-        parts.poller = new PatroniPoller(patroni, members, new NoNodes(), api::listens, threads);
+        parts.poller = new PatroniPoller(patroni, members, parts.notes, new NoNodes(), api::listens, threads);
         parts.recloning = new StandIns.ByCaller(members, api);
         parts.inspector = new StandIns.Inspected(members, api);
         parts.moves = moves;

@@ -15,6 +15,7 @@ import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Shard;
+import dev.siaga.patroni.LocalSwitchover;
 import dev.siaga.patroni.PatroniAnnotations;
 import dev.siaga.patroni.PatroniMembers;
 import dev.siaga.patroni.Recloning;
@@ -227,6 +228,11 @@ final class StandIns {
         @Override
         public boolean unlocked(LocalCity city, Duration ttl, Duration since, Instant now) {
             return api.unlocked(ttl, since, now);
+        }
+
+        @Override
+        public Optional<LocalSwitchover> switchover(LocalCity city) {
+            return api.switchover();
         }
 
         @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.SyncStandbySet;
 import dev.siaga.rules.failover.model.TimelineHistory;
@@ -43,7 +44,8 @@ class QuorumWritesTest {
                 TimelineHistory.UNKNOWN.won(win),
                 Duration.ZERO,
                 0,
-                SyncStandbySet.NONE);
+                SyncStandbySet.NONE,
+                FailoverConditions.NONE);
         var jakarta = GivenEstate.heard(Map.of("epoch", QuorumDocuments.epoch(letGo)));
 
         assertEquals(

@@ -38,6 +38,12 @@ record Ledger(long acknowledged, List<Attempt> lost) {
                 lost.stream().filter(row -> !row.sentBefore(instant)).toList());
     }
 
+    /** From the first lost row to the last, by the times at which the clients were told of them. */
+    Duration lostTime() {
+        List<Instant> times = lost.stream().map(Attempt::answeredAt).sorted().toList();
+        return times.isEmpty() ? Duration.ZERO : Duration.between(times.getFirst(), times.getLast());
+    }
+
     /** Rows lost that were acknowledged longer before a fault than the RPO allows, or after it: those no fault explains. */
     List<Attempt> lostOutside(Duration rpo, Blow fault) {
         return lost.stream()

@@ -98,6 +98,12 @@ public final class Policies {
         specs.forEach((city, spec) -> Specs.replace(policy(city), spec));
     }
 
+    /** Each city's policy keeps only its required fields, so that the API server fills in every default. */
+    void useDefaults() {
+        specs().forEach((city, spec) -> Specs.replace(
+                policy(city), Map.of("cities", spec.cities(), "preferredPrimary", spec.preferredPrimary())));
+    }
+
     private Resource<FailoverPolicy> policy(City city) {
         return lab.city(city.name())
                 .client()

@@ -74,6 +74,11 @@ public final class PatroniFence {
      * @param place where a setting is to be changed so that nobody undoes it, such as " in spec.patroni"; empty if in Patroni itself
      */
     public static Optional<String> fault(Observation.Settings settings, Timing timing, String place) {
+        return failsToStop(settings, timing, place).or(() -> tooSlowOrOld(settings, timing, place));
+    }
+
+    /** The faults with which a primary may outlast the fence grace. A slow Patroni is none: the grace grows with it. */
+    public static Optional<String> failsToStop(Observation.Settings settings, Timing timing, String place) {
         if (settings.failsafe()) {
             return Optional.of(
                     "Patroni's failsafe_mode is on, so it stays primary without its lock: set failsafe_mode: false"
@@ -82,11 +87,7 @@ public final class PatroniFence {
         if (settings.paused()) {
             return Optional.of("Patroni is paused, so it doesn't demote itself: run patronictl resume");
         }
-        if (settings.timing().slowerThan(timing.lock())) {
-            return Optional.of(
-                    "Patroni's ttl, loop_wait or retry_timeout is longer than the policy's patroni section says: lower it%s, or raise it in the policy of every city"
-                            .formatted(place));
-        }
+
         if (settings.scripts().beforeStop().isPresent()) {
             return Optional.of(
                     "Patroni runs postgresql.before_stop before it stops a primary, and waits for it without a limit: remove it (patronictl edit-config), and let the callback on_stop do what it did");
@@ -95,6 +96,15 @@ public final class PatroniFence {
             return Optional.of(
                     "the clock of a Patroni member differs from the operator's by %.1f s or more, beyond lease.margin: synchronise the nodes' clocks"
                             .formatted(settings.clockSkew().toMillis() / 1000.0));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> tooSlowOrOld(Observation.Settings settings, Timing timing, String place) {
+        if (settings.timing().slowerThan(timing.lock())) {
+            return Optional.of(
+                    "Patroni's ttl, loop_wait or retry_timeout is longer than the policy's patroni section says: lower it%s, or raise it in the policy of every city"
+                            .formatted(place));
         }
         return settings.oldestVersion()
                 .filter(PatroniFence::tooOld)

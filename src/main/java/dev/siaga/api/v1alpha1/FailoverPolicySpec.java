@@ -104,7 +104,7 @@ public record FailoverPolicySpec(
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "Recovery point objective: at most how many seconds of acknowledged writes a failover may lose, counted back from the primary's last renewal. In a network partition, the primary city goes on acknowledging its own clients' writes until its permit expires. That adds at most lease.duration - lease.margin.")
+                "Recovery point objective: at most how many seconds of acknowledged writes a failover may lose. That includes the replication lag, and what the primary acknowledges in a network partition until its operator stops the commits. The condition RpoCovered says whether the timeouts can keep it.")
         String rpo,
 
         @Min(0)

@@ -2,6 +2,7 @@ package dev.siaga.rules.failover;
 
 import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
 import dev.siaga.rules.failover.eligibility.Unfenced;
+import dev.siaga.rules.failover.fencing.BrokenFence;
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
@@ -155,8 +156,8 @@ public sealed interface CityState {
             return new PrimarySuspected(q, last);
         }
         // The last holder needn't wait for its own fence: it can only take its own epoch back.
-        boolean fenced =
-                last.city().equals(s.self()) || Fence.remaining(last, q).isZero();
+        boolean fenced = !BrokenFence.blocks(last, q)
+                && (last.city().equals(s.self()) || Fence.remaining(last, q).isZero());
         return fenced ? new Electing(q, last) : new AwaitingFence(q, last);
     }
 }

@@ -26,7 +26,8 @@ final class Election {
                 : Optional.empty();
     }
 
-    static FailoverDecision decide(Snapshot s, Reachable q, EpochRecord last) {
+    static FailoverDecision decide(Snapshot s, Reachable q, EpochRecord record) {
+        EpochRecord last = record.forFailover();
         List<Heartbeat> candidates =
                 CandidateRanking.rank(s.estate(), last, q.heartbeats().values());
         Optional<Heartbeat> first = CandidateRanking.best(s.estate(), last, candidates);

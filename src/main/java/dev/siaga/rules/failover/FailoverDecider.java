@@ -6,6 +6,7 @@ import static dev.siaga.rules.failover.Rules.only;
 import dev.siaga.rules.failover.eligibility.Adoption;
 import dev.siaga.rules.failover.eligibility.OlderData;
 import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
+import dev.siaga.rules.failover.fencing.BrokenFence;
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -30,8 +31,10 @@ import dev.siaga.rules.failover.switchover.ServicesDown;
 import dev.siaga.rules.failover.switchover.Switchover;
 import dev.siaga.rules.failover.sync.CommitsNotWaiting;
 import dev.siaga.rules.failover.sync.DuplicateApplicationName;
+import dev.siaga.rules.failover.sync.RpoLimit;
 import dev.siaga.rules.failover.sync.SyncFailover;
 import dev.siaga.rules.failover.sync.SyncStandbySelection;
+import dev.siaga.rules.failover.sync.UnreachablePrimary;
 import java.util.Optional;
 
 /**
@@ -52,6 +55,8 @@ public final class FailoverDecider {
         // A frozen old primary would accept writes when it wakes. That comes first in every state.
         return Fence.deleteUnfencedPods(s)
                 .map(decision -> new RuleResult(state, "delete-unfenced-pods", decision))
+                // The state comes from the quorum's last answer, and a timeout would show the partition too late.
+                .or(() -> RpoLimit.decide(s).map(decision -> new RuleResult(state, "limit-loss", decision)))
                 .orElseGet(() -> rules(s, state).apply(state))
                 // First, because the old primary must show its WAL before its city follows or is cloned.
                 .filtered(decision -> FencedPrimary.insteadOf(s, decision))
@@ -82,7 +87,9 @@ public final class FailoverDecider {
             case CityState.Superseded(var h, var permit) -> only("end-permit", () -> Fence.endPermit(h, permit));
             case CityState.PrimarySuspected(var q, var last) ->
                 only("sync-failover", () -> SyncFailover.decide(s, q, last).orElseThrow());
-            case CityState.AwaitingFence(var q, var last) -> only("wait-for-fence", () -> Fence.await(last, q));
+            case CityState.AwaitingFence(var q, var last) ->
+                first("wait-for-confirmation", () -> BrokenFence.awaitConfirmation(s, q, last))
+                        .otherwise("wait-for-fence", () -> Fence.await(last, q));
             case CityState.Electing(var q, var last) -> electing(s, q, last);
             case CityState.Detached(var q, var h) -> detached(s, q, h);
             case CityState.Rejoining(var q, var h) -> rejoining(s, q, h);
@@ -123,6 +130,7 @@ public final class FailoverDecider {
                         "record-duplicate-names",
                         () -> record.flatMap(r -> DuplicateApplicationName.toWriteDown(s, q, r)))
                 .then("end-unintended-cascade", () -> CascadeRestart.decide(s, q))
+                .then("step-down-if-unreachable", () -> record.flatMap(r -> UnreachablePrimary.toStepDown(s, q, r)))
                 // A request of a human comes before a move that Siaga chooses.
                 .then("start-switchover", () -> record.flatMap(r -> Switchover.requested(s, q, r)))
                 .then("move-to-working-services", () -> record.flatMap(r -> ServicesDown.move(s, q, r)))
@@ -146,6 +154,7 @@ public final class FailoverDecider {
     /** The epoch is released only after the fence is proved: other cities rely on that, and don't wait any longer. */
     private static Rules fencing(Snapshot s, Reachable q, Holder h, Permit.Primary permit) {
         return first("wait-until-read-only", () -> Fence.awaitReadOnly(s, permit))
+                .then("release-unconfirmed", () -> BrokenFence.releaseUnconfirmed(s, q))
                 .then("finish-switchover", () -> Switchover.finishAfterPermit(s, q, permit))
                 .otherwise("release-epoch", () -> Fence.release(h));
     }

@@ -4,7 +4,9 @@ import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.FailoverDecision.Hold;
 import dev.siaga.rules.failover.model.FailoverDecision.StepDown;
+import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum.Holder;
 import dev.siaga.rules.failover.model.Quorum.Reachable;
 import dev.siaga.rules.failover.model.Reason;
@@ -23,7 +25,7 @@ final class LocalFailure {
                     Reason.LOCAL_CITY_UNOBSERVED,
                     "this city's %s can't be observed: %s".formatted(s.engineName(), why)));
         }
-        if (downtime(s).compareTo(limit(s, q)) >= 0) {
+        if (downtime(s).compareTo(limit(s, q)) >= 0 || localSuccessor(s, q).isPresent()) {
             return Optional.empty();
         }
         String longer = shortTerms(q) == 0
@@ -38,6 +40,14 @@ final class LocalFailure {
     }
 
     static FailoverDecision stepDown(Snapshot s, Reachable q, Holder h) {
+        Optional<Member.Running> successor = localSuccessor(s, q);
+        if (successor.isPresent()) {
+            return new StepDown(
+                    h.epoch(),
+                    Reason.DATABASE_DOWN,
+                    "the primary has stopped, and only it may lead in this epoch: releasing the primary role, so that %s is compared with the other cities"
+                            .formatted(successor.get().name()));
+        }
         Optional<String> passedOver = s.passedOver();
         if (passedOver.isPresent()) {
             return new StepDown(
@@ -58,6 +68,28 @@ final class LocalFailure {
                 h.epoch(),
                 Reason.DATABASE_DOWN,
                 withoutPrimary(s, downtime(s).toSeconds() + " s: releasing the primary role"));
+    }
+
+    /**
+     * The member that would take over from the only one that may lead, after a drain or a switchover inside the city.
+     * Waiting can't help, because the permit refuses it. The election then proves that it has every acknowledged write.
+     * It isn't named here if it is known to be behind: the old primary may return, and keep the role in this city.
+     */
+    private static Optional<Member.Running> localSuccessor(Snapshot s, Reachable q) {
+        boolean left = s.estate().engine().restartTimeout().isZero()
+                && s.lastPrimary().isPresent()
+                && s.permit() instanceof Permit.Primary permit
+                && permit.member()
+                        .filter(only ->
+                                s.observation().stopped(only) || s.observation().passesOver(only))
+                        .isPresent();
+        return q.holdersRecord()
+                .filter(_ -> left && s.observation().leaderless())
+                .flatMap(record -> s.observation()
+                        .furthest()
+                        .filter(member -> member.canLead() && member.position().compareTo(record.position()) >= 0)
+                        .filter(member -> q.heartbeats().values().stream()
+                                .allMatch(city -> city.position().compareTo(member.position()) <= 0)));
     }
 
     private static String withoutPrimary(Snapshot s, String howLong) {

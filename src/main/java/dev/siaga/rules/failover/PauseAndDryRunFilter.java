@@ -47,8 +47,7 @@ final class PauseAndDryRunFilter {
             case AcquireEpoch contend ->
                 (contend.reason() == Reason.HOLDER_LOST || contend.reason() == Reason.HOLDER_SEALED) && another;
             case StepDown stepDown ->
-                stepDown.reason() == Reason.OTHER_DATABASE
-                        || stepDown.reason() == Reason.OLDER_DATA
+                stepDown.reason() == Reason.PRIMARY_UNREACHABLE
                         || stepDown.reason() == Reason.DATABASE_DOWN && !namedInVain(s);
             case Demote demote ->
                 s.quorum() instanceof Quorum.Reachable q

@@ -53,10 +53,14 @@ class ReinstallIT extends FaultScenario {
                         PATIENCE,
                         () -> City.ALL.stream().allMatch(this::refusesWriters));
         lost.install(old());
-        awaitDecision(List.of(old()), "Paused");
-        awaitEmptyPrimary(old());
+        running().until("the empty database to lose the primary role", PATIENCE, () -> announces(old(), REASON));
         RunningEstate.last(PATRONI_LOOPS);
-        awaitDecision(others(), "UpstreamDown");
+        assertEquals(List.of(), running().estate().primaries());
+        running()
+                .until(
+                        "the failover to wait for the pause",
+                        PATIENCE,
+                        () -> others().stream().anyMatch(city -> decides(city, "Paused")));
         assertWritersStayAwayWithoutQuorum(others().getLast());
 
         faultBegins();
@@ -186,7 +190,7 @@ class ReinstallIT extends FaultScenario {
         RunningEstate.last(Duration.ofSeconds(3));
         assertTrue(refusesWriters(city), "writers of " + city);
         lab().healAll();
-        awaitDecision(List.of(city), "UpstreamDown");
+        running().until("the quorum to answer again", PATIENCE, () -> !decides(city, "QuorumUnreachable"));
     }
 
     private boolean refusesWriters(City city) {

@@ -8,6 +8,7 @@ import dev.siaga.rules.failover.model.DiscardPolicy;
 import dev.siaga.rules.failover.model.EngineTraits;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -17,6 +18,7 @@ import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.QuorumSilence;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.StartHistory;
 import dev.siaga.rules.failover.model.Storage;
@@ -300,7 +302,8 @@ public final class Given {
                 e.timelines(),
                 e.down(),
                 shortTerms,
-                SyncStandbySet.NONE);
+                SyncStandbySet.NONE,
+                FailoverConditions.NONE);
     }
 
     public Given promotingOnBreach() {
@@ -365,7 +368,8 @@ public final class Given {
                 alwaysWaitForFence,
                 DiscardPolicy.KEEP,
                 engine,
-                Optional.of(SURABAYA).filter(_ -> witness));
+                Optional.of(SURABAYA).filter(_ -> witness),
+                OptionalLong.empty());
         Quorum quorum = silence.<Quorum>map(why -> new Quorum.Unreachable(why, Duration.ofSeconds(1), false))
                 .orElseGet(() -> new Quorum.Reachable(
                         holder,
@@ -389,7 +393,8 @@ public final class Given {
                 slot,
                 Streams.UNKNOWN,
                 new StartHistory(Optional.empty(), List.of(), Set.of(), Set.of(), Optional.empty(), startingFor),
-                storage(Storage.Inspection.of(Storage.Copy.ASSURED)));
+                storage(Storage.Inspection.of(Storage.Copy.ASSURED)),
+                QuorumSilence.NONE);
     }
 
     public FailoverDecision decision() {
@@ -422,7 +427,8 @@ public final class Given {
                 timelines(number),
                 Duration.ZERO,
                 0,
-                SyncStandbySet.NONE);
+                SyncStandbySet.NONE,
+                FailoverConditions.NONE);
     }
 
     /** Each epoch after the first began a timeline at 1000. */

@@ -12,6 +12,7 @@ import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.DiscardPolicy;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.LastPrimary;
@@ -31,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** The invariants I1 to I3 as far as one decision can break them, over random snapshots, sensible or not. */
@@ -273,7 +275,8 @@ class SafetyProperties {
                 false,
                 DiscardPolicy.KEEP,
                 PatroniTraits.TRAITS,
-                Optional.empty());
+                Optional.empty(),
+                OptionalLong.empty());
         return new Snapshot(
                 self,
                 estate,
@@ -322,7 +325,8 @@ class SafetyProperties {
                 timeline == 1 ? TimelineHistory.UNKNOWN : lineage(number, floor),
                 Duration.ZERO,
                 0,
-                SyncStandbySet.NONE);
+                SyncStandbySet.NONE,
+                FailoverConditions.NONE);
     }
 
     private static TimelineHistory lineage(long epoch, long at) {

@@ -113,7 +113,7 @@ public final class CandidateRanking {
     public static Optional<String> beyondRecoveryPoint(Estate estate, EpochRecord last, Heartbeat candidate) {
         long bytes = last.position().aheadOf(candidate.position());
         if (candidate.position().compareTo(last.floor()) < 0) {
-            return Optional.of("has a replication lag of %d bytes, which is more than %d s of writes"
+            return Optional.of("has a replication lag of %d bytes, so it could lose more than %d s of writes"
                     .formatted(bytes, estate.timing().recoveryPoint().toSeconds()));
         }
         return estate.recoveryPointBytes().stream()

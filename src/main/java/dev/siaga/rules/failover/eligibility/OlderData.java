@@ -17,16 +17,20 @@ import java.util.Optional;
 public final class OlderData {
     private OlderData() {}
 
-    /** Whether the one member that may be primary shows less than it had reported.
+    /**
+     * Whether a member would be primary with less WAL than it may. Where commits wait, the one member that may lead needs
+     * all that it had reported. Any other needs what the primary had an RPO ago.
      *
      * @param before the epoch's record as it was known before the member was polled
      */
     public static boolean shownBy(Member.Running member, EpochRecord before) {
-        return before.syncStandbys().waits()
+        boolean named = before.syncStandbys().waits()
                 && before.syncStandbys()
                         .leader(before.city())
                         .filter(member.name()::equals)
-                        .isPresent()
+                        .isPresent();
+        boolean beyondRpo = member.seenUp() && member.position().compareTo(before.floor()) < 0;
+        return (named || beyondRpo)
                 && before.isOf(member.systemIdentifier())
                 && reportedAsPrimary(before)
                 && member.position().compareTo(before.position()) < 0;
@@ -47,7 +51,7 @@ public final class OlderData {
                                 last.epoch(),
                                 Reason.OLDER_DATA,
                                 member
-                                        + " has less WAL than it had reported, as on a restored volume: releasing the primary role"));
+                                        + " has less WAL than this city had reported, as on a restored volume: releasing the primary role"));
     }
 
     /** Whether the last holder's city, which has stopped, has less than it reported or than another city received. */

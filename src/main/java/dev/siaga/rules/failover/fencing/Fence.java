@@ -200,7 +200,7 @@ public final class Fence {
     }
 
     /** Whether the city of an epoch says itself that it is fenced under it. */
-    private static boolean told(EpochRecord last, Quorum.Reachable quorum) {
+    static boolean told(EpochRecord last, Quorum.Reachable quorum) {
         Heartbeat holder = quorum.heartbeats().get(last.city());
         return holder != null && holder.fencedEpoch() >= last.epoch();
     }

@@ -136,7 +136,7 @@ public record AlertLevel(SiagaLevel level, List<String> reasons) {
         if (q.holder().isEmpty() || q.epoch().isEmpty()) {
             return;
         }
-        EpochRecord epoch = q.epochForReports().orElseThrow();
+        EpochRecord epoch = q.epochForReports().orElseThrow().forFailover();
         List<City> standbys = s.estate().cities().stream()
                 .filter(city -> !city.equals(epoch.city()))
                 .filter(city -> q.heartbeats().containsKey(city))

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param shortTerms how many reigns in a row before this one were short, by {@link #shortReignsAt}
  * @param retired the holder's policy was deleted and its Patroni works unguarded, so nobody may be promoted until the estate is adopted anew
  * @param syncStandbys for whom its commits wait, and who has them
+ * @param conditions what a failover from this holder must respect
  */
 public record EpochRecord(
         long epoch,
@@ -38,7 +39,8 @@ public record EpochRecord(
         TimelineHistory timelines,
         Duration down,
         int shortTerms,
-        SyncStandbySet syncStandbys) {
+        SyncStandbySet syncStandbys,
+        FailoverConditions conditions) {
 
     /**
      * A planned move: under way while {@code open}, else the last one that was carried out or given up. {@code earlier} are the ids before
@@ -125,7 +127,8 @@ public record EpochRecord(
                 newLineage,
                 down,
                 shortTerms,
-                syncStandbys);
+                syncStandbys,
+                conditions);
     }
 
     /** The record of a holder that goes on with another database. As in an adoption, no earlier timeline is known. */
@@ -136,6 +139,14 @@ public record EpochRecord(
 
     /** The record with what is known now of who has its commits. */
     public EpochRecord received(SyncStandbySet now) {
+        return with(now, conditions);
+    }
+
+    public EpochRecord with(FailoverConditions now) {
+        return with(syncStandbys, now);
+    }
+
+    private EpochRecord with(SyncStandbySet standbys, FailoverConditions now) {
         return new EpochRecord(
                 epoch,
                 city,
@@ -151,6 +162,7 @@ public record EpochRecord(
                 timelines,
                 down,
                 shortTerms,
+                standbys,
                 now);
     }
 
@@ -210,7 +222,8 @@ public record EpochRecord(
                 timelines,
                 time,
                 shortTerms,
-                syncStandbys);
+                syncStandbys,
+                conditions);
     }
 
     /**
@@ -270,7 +283,21 @@ public record EpochRecord(
     }
 
     EpochRecord flooredAtMost(Lsn most) {
-        return renewed(timeline, position, floorFor(most), fenceGrace, lease, timelines);
+        return withFloor(floorFor(most)).with(conditions.withFloorAtMost(most));
+    }
+
+    /** The record by which candidates are judged. Where commits wait, nothing is acknowledged after a partition. */
+    public EpochRecord forFailover() {
+        return syncStandbys.waits() || conditions.floor().compareTo(floor) <= 0 ? this : withFloor(conditions.floor());
+    }
+
+    private EpochRecord withFloor(Lsn other) {
+        return renewed(timeline, position, other, fenceGrace, lease, timelines);
+    }
+
+    /** Whether this city's primary stops by itself when its permit expires. */
+    public boolean fenceWorks() {
+        return conditions.fenceFault().isEmpty();
     }
 
     /** Whether the estate goes on from this record in that epoch; one that is adopted anew, or whose epochs were forgotten, begins again. */

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
  * each city is streamed from. {@code recoveryPointBytes} bounds the loss in bytes of log, beside the recovery point in time.
  * {@code nearest} are the cities to which this city's users, and primacy when its services are down, go first.
  * {@code alwaysWaitForFence}: a synchronous failover waits for the fence too.
+ * {@code confirmedStopped}: the epoch whose primary a human has confirmed to be stopped.
  */
 public record Estate(
         List<City> cities,
@@ -31,7 +32,8 @@ public record Estate(
         boolean alwaysWaitForFence,
         DiscardPolicy discard,
         EngineTraits engine,
-        Optional<City> witness) {
+        Optional<City> witness,
+        OptionalLong confirmedStopped) {
 
     /** For whom a commit waits before it is acknowledged. */
     public enum Commits {

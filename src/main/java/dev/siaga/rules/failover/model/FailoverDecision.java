@@ -32,6 +32,7 @@ public sealed interface FailoverDecision {
             case StepDown _ -> "StepDown";
             case DeleteUnfencedPods _ -> "Expel";
             case Release _ -> "Release";
+            case RecordStopped _ -> "RecordStopped";
             case Follow _ -> "Follow";
             case Reclone _ -> "Reclone";
             case MarkStandby _ -> "MarkStandby";
@@ -101,6 +102,9 @@ public sealed interface FailoverDecision {
         }
     }
 
+    /** Records at the quorum that a human has confirmed the stop of this epoch's primary. */
+    record RecordStopped(long epoch, Reason reason, String message) implements FailoverDecision {}
+
     /** Make Patroni a standby cluster of the holder, with its slot there or without; an old primary writes down before that what only it has. */
     record Follow(
             City city,
@@ -164,6 +168,7 @@ public sealed interface FailoverDecision {
         return switch (this) {
             case AcquireEpoch _,
                     Release _,
+                    RecordStopped _,
                     MarkStandby _,
                     RecordSwitchoverId _,
                     RecordSyncStandbys _,

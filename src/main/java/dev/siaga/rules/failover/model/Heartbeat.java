@@ -89,6 +89,7 @@ public record Heartbeat(
      * How a city stands beside its database. {@code crowded} says which members share a place, if any do; {@code degraded} what else makes the
      * estate weaker while its writes are safe. {@code failedAsPrimary}: it won the last epoch, and none of its members became primary in it, or its
      * API server was too slow to keep the permit. {@code unsteady}: it stands by, and doesn't stream or is about to break its stream.
+     * {@code primaryUnreachable}: it doesn't stream, and the primary's address hasn't answered it for a while.
      */
     public record Standing(
             Optional<String> crowded,
@@ -96,7 +97,8 @@ public record Heartbeat(
             List<String> degraded,
             boolean failedAsPrimary,
             boolean unsteady,
-            boolean witnessDown) {
+            boolean witnessDown,
+            boolean primaryUnreachable) {
         /** Nothing is known to be wrong. */
         public static final Standing SOUND = new Standing(Optional.empty(), List.of());
 
@@ -108,7 +110,7 @@ public record Heartbeat(
 
         /** Of a city that has not failed to become primary, nor to stream. */
         public Standing(Optional<String> crowded, Services services, List<String> degraded) {
-            this(crowded, services, degraded, false, false, false);
+            this(crowded, services, degraded, false, false, false, false);
         }
 
         /** Of a city whose services nobody knows. */
@@ -118,17 +120,21 @@ public record Heartbeat(
 
         /** The same, of a city that has balked or not. */
         public Standing failedAsPrimary(boolean has) {
-            return new Standing(crowded, services, degraded, has, unsteady, witnessDown);
+            return new Standing(crowded, services, degraded, has, unsteady, witnessDown, primaryUnreachable);
         }
 
         /** The same, of a city whose stream is unsteady or not. */
         public Standing unsteady(boolean is) {
-            return new Standing(crowded, services, degraded, failedAsPrimary, is, witnessDown);
+            return new Standing(crowded, services, degraded, failedAsPrimary, is, witnessDown, primaryUnreachable);
         }
 
         /** The same, of a city that can't reach the witness, or can. */
         public Standing witnessDown(boolean is) {
-            return new Standing(crowded, services, degraded, failedAsPrimary, unsteady, is);
+            return new Standing(crowded, services, degraded, failedAsPrimary, unsteady, is, primaryUnreachable);
+        }
+
+        public Standing primaryUnreachable(boolean is) {
+            return new Standing(crowded, services, degraded, failedAsPrimary, unsteady, witnessDown, is);
         }
 
         public boolean servicesDown() {

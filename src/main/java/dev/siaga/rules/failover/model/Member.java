@@ -83,6 +83,22 @@ public sealed interface Member {
                     bytes);
         }
 
+        /** The same one, while its engine would promote another member. */
+        public Running notPromotable() {
+            return new Running(
+                    name,
+                    address,
+                    role,
+                    timeline,
+                    position,
+                    streaming,
+                    systemIdentifier,
+                    lastCommit,
+                    false,
+                    followers,
+                    unreplayed);
+        }
+
         public Running as(Role other) {
             return new Running(
                     name,

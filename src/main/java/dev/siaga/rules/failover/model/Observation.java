@@ -249,6 +249,17 @@ public sealed interface Observation {
                 .isPresent();
     }
 
+    default boolean runs(String name) {
+        return running(name).isPresent();
+    }
+
+    /** Whether this member's database has stopped, and its engine doesn't start it again yet. */
+    default boolean stopped(String name) {
+        return members().stream()
+                .anyMatch(m ->
+                        m instanceof Member.Stopped s && s.name().equals(name) && s.state() == Member.State.STOPPED);
+    }
+
     private Optional<Member.Running> running(String name) {
         return members().stream()
                 .filter(m -> m instanceof Member.Running r && r.name().equals(name))

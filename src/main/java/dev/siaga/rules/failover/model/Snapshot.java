@@ -27,7 +27,8 @@ public record Snapshot(
         Optional<String> slot,
         Streams streams,
         StartHistory starts,
-        Storage storage) {
+        Storage storage,
+        QuorumSilence silence) {
     /** Of a replica that knows nothing of streams, starts and storage. */
     public Snapshot(
             City self,
@@ -55,7 +56,8 @@ public record Snapshot(
                 slot,
                 Streams.UNKNOWN,
                 StartHistory.UNKNOWN,
-                Storage.UNKNOWN);
+                Storage.UNKNOWN,
+                QuorumSilence.NONE);
     }
 
     /**

@@ -29,7 +29,7 @@ public enum BlockedOnHuman {
         BlockedOnHuman lasting = switch (hold.reason()) {
             case ADOPTION_AWAITS_CITIES, ADOPTION_AWAITS_PRIMARY, OTHER_DATABASE, TWO_PRIMARIES -> GUARD;
             case DRY_RUN, NO_CANDIDATE, NO_SUCCESSOR, PAUSED, QUORUM_WIPED, STALE_VIEW, YIELDING -> WRITES;
-            case RECOVERY_POINT_EXCEEDED -> WRITES_BY_POLICY;
+            case FENCE_UNCONFIRMED, RECOVERY_POINT_EXCEEDED -> WRITES_BY_POLICY;
             default -> NOTHING;
         };
         return switch (lasting) {

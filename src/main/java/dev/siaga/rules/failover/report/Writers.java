@@ -21,7 +21,10 @@ public final class Writers {
 
     /** Whether clients are better refused than left where they were led. */
     public static boolean refused(Snapshot s) {
-        return s.lastHolderSilent() || s.holderOutOfReach() || doubted(s).isPresent();
+        return s.starts().olderData().isPresent() && s.quorum() instanceof Quorum.Reachable q && q.holds(s.self())
+                || s.lastHolderSilent()
+                || s.holderOutOfReach()
+                || doubted(s).isPresent();
     }
 
     /** The holder, if what answers there now or next may be a substitute. */

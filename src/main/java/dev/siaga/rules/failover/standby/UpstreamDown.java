@@ -29,6 +29,7 @@ public final class UpstreamDown {
             Reason.ADOPTION_AWAITS_CITIES,
             Reason.ADOPTION_AWAITS_PRIMARY,
             Reason.OTHER_DATABASE,
+            Reason.FENCE_UNCONFIRMED,
             Reason.NO_CANDIDATE,
             Reason.RECOVERY_POINT_EXCEEDED);
 

@@ -43,6 +43,8 @@ public final class Abstention {
                         primary + " has a broken database, and the cause may stop this city's other members too")
                 .or(() -> Optional.of("this city's database has less WAL than it had before")
                         .filter(_ -> OlderData.here(s, q, last)))
+                .or(() -> Optional.of("the other cities can't connect to this city's streaming address")
+                        .filter(_ -> last.conditions().unreachable()))
                 .or(() -> Optional.of("this city's API server is too slow, or its %s promotes no member"
                                 .formatted(s.engineName()))
                         .filter(_ -> failedAsPrimary(s, q)));
@@ -54,7 +56,7 @@ public final class Abstention {
      */
     static boolean letsOthersSpeak(Snapshot s, Reachable q, EpochRecord last) {
         return last.city().equals(s.self())
-                && failedAsPrimary(s, q)
+                && (failedAsPrimary(s, q) || last.conditions().unreachable())
                 && q.holderGoneFor().compareTo(s.estate().timing().lease()) < 0;
     }
 

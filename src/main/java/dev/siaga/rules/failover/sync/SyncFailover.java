@@ -1,5 +1,6 @@
 package dev.siaga.rules.failover.sync;
 
+import dev.siaga.rules.failover.fencing.BrokenFence;
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
@@ -63,7 +64,7 @@ public final class SyncFailover {
         boolean own = last.city().equals(s.self());
         boolean counts =
                 last.syncStandbys().waits() || vacant && s.estate().commits().synchronous();
-        if (!counts || own && !vacant) {
+        if (!counts || own && !vacant || BrokenFence.blocks(last, q)) {
             return Optional.empty();
         }
         if (q.view() != Quorum.View.CURRENT) {

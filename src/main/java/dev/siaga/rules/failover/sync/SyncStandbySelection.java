@@ -72,7 +72,7 @@ public final class SyncStandbySelection {
         if (keepsWaiting(s, awaited)) {
             return named(s, q, now, awaited);
         }
-        return startsSoon(s) && heeded(s, awaited) ? Optional.empty() : released(awaited);
+        return startsSoon(s) && heeded(s, awaited) || RpoLimit.overdue(s) ? Optional.empty() : released(awaited);
     }
 
     /** With {@code onReplicasLost: Wait} commits go on waiting, also while no failover can count on that. */

@@ -9,6 +9,7 @@ import dev.siaga.rules.failover.Given;
 import dev.siaga.rules.failover.SynchronousGiven;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Quorum;
@@ -60,7 +61,8 @@ class CandidateRankingTest {
                                 2, Optional.of(BANDUNG), 1, new Lsn(1000), false, Optional.empty())),
                 Duration.ZERO,
                 0,
-                SyncStandbySet.NONE);
+                SyncStandbySet.NONE,
+                FailoverConditions.NONE);
 
         assertEquals(List.of(BANDUNG), ranked(won, onTimelineTwo(BANDUNG), onTimelineTwo(SURABAYA)));
     }

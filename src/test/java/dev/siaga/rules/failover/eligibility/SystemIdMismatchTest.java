@@ -145,8 +145,8 @@ class SystemIdMismatchTest {
     }
 
     @Test
-    void in_a_pause_or_a_dry_run_it_stays_primary_without_writers() {
-        assertDecides("Hold Paused", reinstalled(JAKARTA).paused());
+    void it_is_stopped_in_a_pause_too_and_only_a_dry_run_leaves_it_without_writers() {
+        assertDecides("StepDown OtherDatabase", reinstalled(JAKARTA).paused());
         assertDecides("Hold DryRun", reinstalled(JAKARTA).dryRun());
         assertEquals(
                 Optional.of(JAKARTA),

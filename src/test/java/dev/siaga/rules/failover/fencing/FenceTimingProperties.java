@@ -6,6 +6,7 @@ import dev.siaga.dice.Dice;
 import dev.siaga.dice.Tries;
 import dev.siaga.rules.failover.Given;
 import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Quorum;
@@ -148,7 +149,8 @@ class FenceTimingProperties {
                     TimelineHistory.UNKNOWN,
                     Duration.ZERO,
                     0,
-                    SyncStandbySet.NONE);
+                    SyncStandbySet.NONE,
+                    FailoverConditions.NONE);
             Map<City, Heartbeat> heartbeats = new HashMap<>();
             return Fence.remaining(
                     last,

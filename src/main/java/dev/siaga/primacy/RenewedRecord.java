@@ -1,0 +1,120 @@
+package dev.siaga.primacy;
+
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverConditions;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.RpoBudget;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.TimelineHistory;
+import dev.siaga.rules.failover.model.Timing;
+import dev.siaga.rules.failover.sync.UnreachablePrimary;
+import dev.siaga.rules.words.Longer;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the primary city writes into the epoch's record at a renewal. */
+final class RenewedRecord {
+    /**
+     * For so long after the last standby has left, commits are taken to wait although only SQL could show that. It is
+     * enough for a failover, and hardly for a DBA to be paged and to switch them off.
+     */
+    private static final Duration UNVERIFIED = Duration.ofMinutes(1);
+
+    private RenewedRecord() {}
+
+    /** The record follows the primary. Whoever suspected the holder is told that it lives, unless its database doesn't. */
+    static EpochRecord of(EstateRuntime estate, EpochRecord last, Timing timing) {
+        Observation seen = estate.evidence();
+        Optional<Member.Running> primary = seen.running(Member.Role.PRIMARY)
+                .filter(p -> SystemIdMismatch.counts(last, p.systemIdentifier(), p.position()))
+                .filter(_ -> !estate.looks().starts().hasOlderData());
+        FailoverConditions before = last.conditions();
+        Optional<String> fenceFault = estate.fenceFault(before.fenceFault());
+        if (primary.isEmpty()) {
+            return last.renewed(
+                            last.timeline(),
+                            last.position(),
+                            last.floor(),
+                            timing.fenceGrace(seen),
+                            timing.lease(),
+                            last.timelines())
+                    .with(withoutPrimary(
+                            estate, new FailoverConditions(fenceFault, before.floor(), before.unreachable())));
+        }
+        EpochRecord record = SystemIdMismatch.afterUpgrade(last, primary.get());
+        Lsn position = primary.get().position();
+        Lsn floor = estate.positions().floor(position, age(estate, seen), timing.recoveryPoint());
+        Optional<Snapshot> waiting = Optional.of(estate)
+                .filter(_ -> record.syncStandbys().waits())
+                .map(_ -> estate.snapshot(estate.clock().now()));
+        return record.renewed(
+                        primary.get().timeline() > 0 ? primary.get().timeline() : record.timeline(),
+                        position,
+                        waiting.filter(s -> commitsWait(estate, s))
+                                .map(_ -> acknowledged(estate, record))
+                                .filter(most -> most.compareTo(floor) < 0)
+                                .orElse(floor),
+                        timing.fenceGrace(seen),
+                        timing.lease(),
+                        lineage(estate, record, primary.get()))
+                .received(record.syncStandbys().heard())
+                .with(new FailoverConditions(
+                        fenceFault,
+                        estate.positions()
+                                .polledWithin(RpoBudget.of(timing).lag())
+                                .orElse(position),
+                        waiting.filter(s -> s.quorum() instanceof Quorum.Reachable q
+                                        && UnreachablePrimary.holds(s, q, record))
+                                .isPresent()));
+    }
+
+    /** The primary has stopped by now, so the whole RPO is left for replication lag. */
+    static FailoverConditions withoutPrimary(EstateRuntime estate, FailoverConditions conditions) {
+        return estate.positions()
+                .polledWithin(estate.estate().timing().recoveryPoint())
+                .map(conditions::withFloorAtMost)
+                .orElse(conditions);
+    }
+
+    private static Duration age(EstateRuntime estate, Observation seen) {
+        return seen instanceof Observation.Observed poll
+                ? Longer.of(
+                        Duration.ZERO,
+                        Duration.between(poll.at(), estate.clock().now()))
+                : Duration.ZERO;
+    }
+
+    private static boolean commitsWait(EstateRuntime estate, Snapshot s) {
+        return s.streams().notWaiting().isEmpty()
+                && (s.streams().fewerThanNeeded().compareTo(UNVERIFIED) < 0
+                        || estate.streams().commits().confirmedBySql());
+    }
+
+    /** While commits wait, WAL that no other city has was never acknowledged. It doesn't count against the RPO. */
+    private static Lsn acknowledged(EstateRuntime estate, EpochRecord record) {
+        return Stream.concat(
+                        Stream.of(record.floor()),
+                        estate.reading().beacons().values().stream()
+                                .filter(city -> !city.city().equals(estate.self()))
+                                .map(Heartbeat::position))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** The timeline of the primary began in the epoch of this record, unless an earlier one has it: the renewal proves who holds it. */
+    private static TimelineHistory lineage(EstateRuntime estate, EpochRecord record, Member.Running primary) {
+        return estate.timeline()
+                .began()
+                .filter(b -> primary.timeline() == b.timeline())
+                .map(record::timelinesWith)
+                .orElse(record.timelines());
+    }
+}
