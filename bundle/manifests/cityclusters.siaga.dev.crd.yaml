@@ -648,7 +648,9 @@ spec:
                       \ in, and optionally dbname (default: postgres). With it Siaga\
                       \ reads the primary's effective synchronous_commit and synchronous_standby_names.\
                       \ If the role is a member of pg_checkpoint, Siaga also runs\
-                      \ CHECKPOINT before a switchover. It needs no other privilege.\
+                      \ CHECKPOINT before a switchover. If it is a member of pg_signal_backend,\
+                      \ Siaga ends logical consumers then; otherwise a switchover\
+                      \ waits while one is connected. It needs no other privilege.\
                       \ Left out: Siaga verifies synchronous replication only by the\
                       \ standbys' sync_state and by Patroni's dynamic configuration."
                     maxLength: 253
@@ -1120,14 +1122,15 @@ spec:
                     type: "array"
                 type: "object"
               lagBytes:
-                description: "Replication lag in bytes, from the primary city's last\
-                  \ known position."
+                description: "Replication lag in bytes: how far the WAL that this\
+                  \ city has replayed is behind the primary city's last known position."
                 type: "integer"
               lagSeconds:
-                description: "How old what this city has may be, in seconds: since\
-                  \ when the primary's known position has been beyond this city's,\
-                  \ counted at the place that shows it. Known to within two renewals;\
-                  \ absent until positions have been followed for long enough."
+                description: "How old the data may be that this city's readers see,\
+                  \ in seconds: since when the primary's known position has been beyond\
+                  \ what this city has replayed, counted at the place that shows it.\
+                  \ Known to within two renewals; absent until positions have been\
+                  \ followed for long enough."
                 type: "integer"
               lastSeen:
                 description: "When this city was last polled, or sent a heartbeat\

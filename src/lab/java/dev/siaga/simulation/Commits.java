@@ -148,8 +148,8 @@ final class Commits {
         }
         return receivers().stream()
                 .filter(m -> m.streamsAs.equals(m.name) || !database.member.estate.mutant.is(Mutant.NAMESAKE_UNSEEN))
-                .map(m ->
-                        new Replication(m.streamsAs, m.address, Replication.STREAMING, counts(m) ? "quorum" : "async"))
+                .map(m -> new Replication(
+                        m.streamsAs, "replicator", m.address, Replication.STREAMING, counts(m) ? "quorum" : "async"))
                 .toList();
     }
 }

@@ -30,6 +30,7 @@ public final class Agent {
     private final Permission permission;
     private final PermitCheck check;
     private final PrimaryFence fence;
+    private final ShutdownWatch shutdown;
     private final StatusReport report;
     private final ChangeLog verdicts = new ChangeLog();
     private final Semaphore recheck = new Semaphore(0);
@@ -39,6 +40,7 @@ public final class Agent {
         permission = new Permission(settings.retryTimeout());
         check = new PermitCheck(settings, permission);
         fence = new PrimaryFence(settings.data(), processes);
+        shutdown = new ShutdownWatch(settings.data(), processes);
         report = new StatusReport(settings, processes, fence, permission);
     }
 
@@ -75,6 +77,9 @@ public final class Agent {
             boolean permitted = permission.holdsAt(System.nanoTime());
             if (fence.enforce(permitted)) {
                 new ChangeLog().say("This instance may not be primary: killed PostgreSQL and its instance manager.");
+            }
+            if (permitted && shutdown.endConsumers(System.nanoTime())) {
+                new ChangeLog().say("Logical consumers held up PostgreSQL's shutdown: ended their walsenders.");
             }
             enforcedAt = System.nanoTime();
             Thread.sleep(permitted ? PERMITTED_EVERY : ENFORCE_EVERY);

@@ -33,6 +33,9 @@ final class DatabaseQuery {
               'senders', (SELECT json_agg(json_build_object('name', application_name, 'streaming', state = 'streaming',
                                                             'synchronous', sync_state <> 'async'))
                           FROM pg_stat_replication WHERE state IN ('catchup', 'streaming', 'stopping')),
+              'consumers', (SELECT json_agg(json_build_object('name', application_name)) FROM pg_stat_activity
+                            WHERE backend_type = 'walsender' AND datid IS NOT NULL
+                              AND current_setting('server_version_num')::int < 160000), -- ShutdownWatch ends the others
               'standby', CASE WHEN recovery THEN json_build_object(
                 'replayed', replayed - '0/0',
                 'reportsReceived', received IS NOT NULL,

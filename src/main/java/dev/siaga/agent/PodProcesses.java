@@ -18,6 +18,11 @@ class PodProcesses {
                 .toList();
     }
 
+    /** What {@code ps} shows. */
+    String title(long pid) {
+        return read(pid, "cmdline");
+    }
+
     List<ProcessHandle> instanceManagers() {
         return ProcessHandle.allProcesses()
                 .filter(process -> read(process.pid(), "cmdline").contains("manager\0instance\0run"))

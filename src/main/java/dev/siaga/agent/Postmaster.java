@@ -35,6 +35,10 @@ record Postmaster(long pid, String status, boolean reachable) {
         return status.isEmpty() || status.equals("starting");
     }
 
+    boolean stopping() {
+        return status.equals("stopping");
+    }
+
     private static String line(List<String> lines, int number) {
         return number < lines.size() ? lines.get(number).strip() : "";
     }

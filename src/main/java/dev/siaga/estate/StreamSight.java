@@ -32,6 +32,7 @@ public final class StreamSight {
     private final DetourSight detours;
     private final StallSight stalls;
     private final CommitCheck commits;
+    private final ConsumerCheck consumers = new ConsumerCheck();
     private Map<String, Lsn> counted = Map.of();
     private long countedOn;
     private final Absence ofReceivers;
@@ -61,6 +62,10 @@ public final class StreamSight {
 
     public StallSight stalls() {
         return stalls;
+    }
+
+    public ConsumerCheck consumers() {
+        return consumers;
     }
 
     public CommitCheck commits() {

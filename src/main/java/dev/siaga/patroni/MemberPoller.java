@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Asks one member of the own city what it is. */
@@ -82,7 +83,10 @@ final class MemberPoller {
         return switch (own(estate, name, patroni.status(member))) {
             case PatroniAnswer.Answered<MemberStatus>(MemberStatus status) ->
                 new Result(
-                        doubted(estate, member, end.judged(estate, pod, member, member(name, pods, member, status))),
+                        doubted(
+                                estate,
+                                member,
+                                end.judged(estate, pod, member, member(estate, name, pods, member, status))),
                         status.clock()
                                 .map(clock ->
                                         Polls.skew(before, clock, estate.clock().now()))
@@ -143,7 +147,8 @@ final class MemberPoller {
     }
 
     /** A running PostgreSQL whose role Patroni doesn't name may be writing: it counts as silent. */
-    private static Member member(String name, List<Pod> pods, PatroniMember member, MemberStatus status) {
+    private static Member member(
+            EstateRuntime estate, String name, List<Pod> pods, PatroniMember member, MemberStatus status) {
         Optional<Member.Role> role = switch (status.role()) {
             case PRIMARY -> Optional.of(Member.Role.PRIMARY);
             case STANDBY_LEADER -> Optional.of(Member.Role.STANDBY_LEADER);
@@ -171,10 +176,14 @@ final class MemberPoller {
                                         status.lastCommit(),
                                         status.promotable(),
                                         new Followers(
-                                                status.followers(),
-                                                status.counted(),
-                                                status.shared(),
-                                                status.asynchronous()))
+                                                        status.followers(),
+                                                        status.counted(),
+                                                        status.shared(),
+                                                        status.asynchronous())
+                                                .withConsumers(
+                                                        r == Member.Role.PRIMARY
+                                                                ? LogicalConsumers.lasting(estate, pods, status)
+                                                                : Set.of()))
                                 .unreplayed(status.unreplayed())))
                 .orElseGet(() -> new Member.Silent(name, "its role is unknown"));
     }

@@ -45,7 +45,8 @@ public class PatroniEngine implements Engine {
             PatroniOrders orders,
             Moves moves,
             WriteAccessCheck access,
-            CommitSettingsPoll commits) {
+            CommitSettingsPoll commits,
+            LogicalConsumers consumers) {
         this.patroni = patroni;
         this.members = members;
         this.notes = notes;
@@ -55,7 +56,8 @@ public class PatroniEngine implements Engine {
         this.guards = new GuardReports(members, moves);
         this.checks = List.of(
                 new Check("asking whether Patroni takes changes", access::due, access::attempt),
-                new Check("reading the settings of commits", commits::due, commits::poll));
+                new Check("reading the settings of commits", commits::due, commits::poll),
+                new Check("looking for logical consumers", consumers::due, consumers::poll));
     }
 
     @Override

@@ -21,6 +21,7 @@ public class PatroniOrders {
     private final ReloadBarrier loops;
     private final MemberOrders single;
     private final SwitchoverCheckpoint checkpoint;
+    private final LogicalConsumers consumers;
 
     public PatroniOrders(
             PatroniClient patroni,
@@ -28,7 +29,9 @@ public class PatroniOrders {
             PatroniAnnotations notes,
             OperatorResource resources,
             Recloning recloning,
-            SwitchoverCheckpoint checkpoint) {
+            SwitchoverCheckpoint checkpoint,
+            LogicalConsumers consumers) {
+        this.consumers = consumers;
         this.checkpoint = checkpoint;
         this.members = members;
         this.notes = notes;
@@ -47,8 +50,10 @@ public class PatroniOrders {
                         .running(Member.Role.PRIMARY)
                         .ifPresent(primary -> changes.wake(estate, primary.name())));
             case Order.ReleaseLeaderLock _ -> done(() -> releaseLeaderLock(estate));
-            case Order.Follow(var upstream, var slot) ->
-                changeRole(estate, ConfigPatch.follow(upstream.host(), upstream.port(), slot));
+            case Order.Follow(var upstream, var slot) -> {
+                consumers.end(estate);
+                yield changeRole(estate, ConfigPatch.follow(upstream.host(), upstream.port(), slot));
+            }
             case Order.Disconnect _ -> loops.silence(estate);
             case Order.StopWalReceiver _ -> loops.certain(estate);
             case Order.SetSyncStandbyNames(var names) -> changes.make(estate, ConfigPatch.awaitReceipts(names));

@@ -11,6 +11,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.adapter.prometheus.QueriesIT",
             "dev.siaga.slo.RecordedReaderIT",
             "dev.siaga.city.SettingsClientIT",
+            "dev.siaga.agent.ShutdownWatchIT",
             "dev.siaga.page.PictureIT",
             "dev.siaga.install.QuorumRolesIT"
         })

@@ -12,9 +12,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** A real PostgreSQL server of its own, at an address of this machine that isn't its loopback. */
-final class RealPostgres implements AutoCloseable {
+public final class RealPostgres implements AutoCloseable {
     private static final List<String> AS_POSTGRES =
             List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--");
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -24,7 +25,7 @@ final class RealPostgres implements AutoCloseable {
     private final Path data;
     private Process server;
 
-    RealPostgres(Path folder, String address) {
+    public RealPostgres(Path folder, String address) {
         this.address = address;
         this.data = folder.resolve("reports");
         this.programs = programs();
@@ -49,14 +50,33 @@ final class RealPostgres implements AutoCloseable {
     }
 
     /** As the superuser, while it needs no password. */
-    void execute(String sql) throws IOException {
+    public void execute(String sql) throws IOException {
         assertEquals(0, run(as("psql", "-h", address, "-c", sql)), sql);
     }
 
     /** A clean shutdown. */
     void stop() {
+        beginToStop().join();
+    }
+
+    /** Asks for a fast shutdown, and completes at its end. */
+    public CompletableFuture<Process> beginToStop() {
         signal("INT");
-        server.onExit().join();
+        return server.onExit();
+    }
+
+    /** Restarts it so that the role {@code capture} can consume its changes. */
+    public void decodeLogically() throws IOException {
+        execute("CREATE ROLE capture LOGIN REPLICATION");
+        execute("ALTER SYSTEM SET wal_level = logical");
+        stop();
+        start();
+        execute("SELECT pg_create_logical_replication_slot('lagging', 'test_decoding')");
+        execute("CREATE TABLE captured AS SELECT 1 AS id");
+    }
+
+    public Path data() {
+        return data;
     }
 
     void start() {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.adapter.postgres.SettingsClient;
 import dev.siaga.adapter.wire.Guarded;
 import dev.siaga.adapter.wire.Reach;
+import dev.siaga.lab.client.LaggingConsumer;
 import dev.siaga.rules.failover.model.CommitSettings;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +74,44 @@ class SettingsClientIT {
             server.execute("GRANT pg_checkpoint TO siaga");
             awaitCheckpoint(Optional.empty());
         }
+    }
+
+    @Test
+    void a_login_can_end_consumers_only_with_pg_signal_backend_and_never_a_superuser(@TempDir Path folder)
+            throws IOException {
+        try (var server = new RealPostgres(folder, HOST)) {
+            server.execute("CREATE ROLE siaga LOGIN PASSWORD 'secret'");
+            server.decodeLogically();
+            try (var _ = LaggingConsumer.start(HOST + "/postgres", "debezium", "capture", "")) {
+                awaitLasting(Set.of("debezium"));
+
+                server.execute("GRANT pg_signal_backend TO siaga");
+                awaitLasting(Set.of());
+
+                server.execute("ALTER ROLE capture SUPERUSER");
+                awaitLasting(Set.of("debezium"));
+            }
+        }
+    }
+
+    @Test
+    void a_consumer_is_ended_again_each_time_that_it_reconnects(@TempDir Path folder) throws IOException {
+        try (var server = new RealPostgres(folder, HOST)) {
+            server.execute("CREATE ROLE siaga LOGIN PASSWORD 'secret' IN ROLE pg_signal_backend");
+            server.decodeLogically();
+            try (var consumer = LaggingConsumer.start(HOST + "/postgres", "debezium", "capture", "")) {
+                await().atMost(Duration.ofSeconds(90)).until(() -> consumer.changes() > 0);
+
+                assertEquals(Optional.empty(), client.endConsumers(HOST, PORT, LOGIN, Duration.ofSeconds(90)));
+
+                await().atMost(Duration.ofSeconds(60)).until(() -> consumer.connections() > 10);
+            }
+        }
+    }
+
+    private void awaitLasting(Set<String> names) {
+        await().atMost(Duration.ofSeconds(90))
+                .untilAsserted(() -> assertEquals(Optional.of(names), client.lastingConsumers(HOST, PORT, LOGIN)));
     }
 
     private void awaitCheckpoint(Optional<String> failure) {

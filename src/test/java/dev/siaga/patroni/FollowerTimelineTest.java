@@ -35,7 +35,8 @@ class FollowerTimelineTest {
         assertEquals(2, told(2, STREAMS_3, Optional.empty(), List.of()));
         assertEquals(2, told(2, STREAMS_3, Optional.empty(), List.of(streams("another"))));
         assertEquals(
-                2, told(2, STREAMS_3, Optional.empty(), List.of(new Replication("follower", "", "startup", "async"))));
+                2,
+                told(2, STREAMS_3, Optional.empty(), List.of(new Replication("follower", "", "", "startup", "async"))));
     }
 
     @Test
@@ -101,6 +102,6 @@ class FollowerTimelineTest {
     }
 
     private static Replication streams(String name) {
-        return new Replication(name, "10.10.2.2", "streaming", "async");
+        return new Replication(name, "replicator", "10.10.2.2", "streaming", "async");
     }
 }

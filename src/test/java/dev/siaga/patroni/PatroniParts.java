@@ -28,8 +28,9 @@ public final class PatroniParts {
     }
 
     public Engine engine() {
-        var orders =
-                new PatroniOrders(client, members, notes, resources, recloning, new SwitchoverCheckpoint(null, null));
+        var consumers = new LogicalConsumers(notes, null, null);
+        var orders = new PatroniOrders(
+                client, members, notes, resources, recloning, new SwitchoverCheckpoint(null, null), consumers);
         return new PatroniEngine(
                 client,
                 members,
@@ -39,6 +40,7 @@ public final class PatroniParts {
                 orders,
                 moves,
                 new WriteAccessCheck(null, null, members, resources),
-                new CommitSettingsPoll(null, null));
+                new CommitSettingsPoll(null, null),
+                consumers);
     }
 }

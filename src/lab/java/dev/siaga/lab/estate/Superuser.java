@@ -10,14 +10,6 @@ public final class Superuser {
 
     private Superuser() {}
 
-    /** A connection that speaks the replication protocol, with a server that waits for its client for ever. */
-    static Connection replicating(DatabaseMember member) throws SQLException {
-        return connect(
-                member,
-                ORDERS,
-                "replication=database&preferQueryMode=simple&assumeMinServerVersion=15&options=-c%20wal_sender_timeout=0");
-    }
-
     /** A transaction that sees what there was when it first looked, for as long as it is open. */
     static Connection reading(DatabaseMember member) throws SQLException {
         var reader = connect(member, ORDERS, "socketTimeout=0");

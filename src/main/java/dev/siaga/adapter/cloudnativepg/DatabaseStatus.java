@@ -73,9 +73,11 @@ public record DatabaseStatus(
                         // CloudNativePG writes no blank after a comma, and Siaga does.
                         answer.text("synchronousStandbyNames").orElse("").replace("\",\"", "\", \"")),
                 followers(answer.list(
-                        "senders",
-                        row -> new Sender(
-                                row.text("name").orElse(""), row.flag("streaming"), row.flag("synchronous")))),
+                                "senders",
+                                row -> new Sender(
+                                        row.text("name").orElse(""), row.flag("streaming"), row.flag("synchronous"))))
+                        .withConsumers(Set.copyOf(
+                                answer.list("consumers", row -> row.text("name").orElse("")))),
                 answer.object("standby").map(DatabaseStatus::standby));
     }
 

@@ -47,7 +47,6 @@ public record MemberStatus(
         Optional<String> postmasterStart) {
 
     private static final Set<String> COUNTED = Set.of("quorum", "sync");
-    private static final Set<String> RECEIVING = Set.of(Replication.STREAMING, "catchup");
 
     public MemberStatus {
         replication = List.copyOf(replication);
@@ -116,7 +115,7 @@ public record MemberStatus(
      */
     public Set<String> shared() {
         List<String> receiving = replication.stream()
-                .filter(connection -> RECEIVING.contains(connection.state()))
+                .filter(Replication::receives)
                 .map(Replication::applicationName)
                 .toList();
         return awaited()

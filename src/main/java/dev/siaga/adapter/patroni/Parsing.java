@@ -85,6 +85,12 @@ final class Parsing {
                 new Observation.Scripts(script(answer, "before_stop"), script(answer, "pre_promote")));
     }
 
+    static boolean decodesLogically(byte[] config) {
+        return parameter(Fields.parse(config), "wal_level")
+                .filter("logical"::equalsIgnoreCase)
+                .isPresent();
+    }
+
     /** A program that Patroni waits for. */
     private static Optional<String> script(Fields answer, String name) {
         return answer.object("postgresql")
@@ -184,6 +190,7 @@ final class Parsing {
     private static Replication replication(Fields fields) {
         return new Replication(
                 fields.text("application_name").orElse(""),
+                fields.text("usename").orElse(""),
                 fields.text("client_addr").orElse(""),
                 fields.text("state").orElse(""),
                 fields.text("sync_state").orElse(""));

@@ -29,6 +29,11 @@ public record PatroniConfig(
         slots = Set.copyOf(slots);
     }
 
+    /** Whether this configuration allows logical consumers. Patroni takes {@code wal_level} from nowhere else. */
+    public static boolean decodesLogically(byte[] json) {
+        return Parsing.decodesLogically(json);
+    }
+
     /** What Patroni keeps in Kubernetes: the JSON that its REST API answers. Throws {@code MalformedAnswer} for what isn't that. */
     public static PatroniConfig of(String json) {
         return Parsing.config(json.getBytes(StandardCharsets.UTF_8));

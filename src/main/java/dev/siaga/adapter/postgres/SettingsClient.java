@@ -3,6 +3,7 @@ package dev.siaga.adapter.postgres;
 import dev.siaga.adapter.wire.KeptClients;
 import dev.siaga.adapter.wire.Reach;
 import dev.siaga.rules.failover.model.CommitSettings;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
@@ -17,16 +18,49 @@ import java.io.Closeable;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
 
-/** Does by SQL what Patroni doesn't offer: it reads the settings that are in effect on a primary, and runs a checkpoint. */
+/** Does by SQL what Patroni doesn't offer: it reads the settings that are in effect on a primary, and prepares its shutdown. */
 @Singleton
 public class SettingsClient {
+    private static final Logger LOG = Logger.getLogger(SettingsClient.class);
     private static final String QUERY =
             "SELECT pg_catalog.current_setting('synchronous_commit'), pg_catalog.current_setting('synchronous_standby_names')";
+
+    /** Only a logical walsender is connected to a database. Every role may see these columns. */
+    private static final String CONSUMERS = """
+            FROM pg_catalog.pg_stat_get_wal_senders() w, pg_catalog.pg_stat_get_activity(w.pid) a
+            WHERE a.datid IS NOT NULL""";
+
+    private static final String MAY_END = """
+            pg_catalog.pg_has_role('pg_signal_backend', 'USAGE')
+            AND (pg_catalog.current_setting('is_superuser')::boolean
+                 OR NOT EXISTS (SELECT FROM pg_catalog.pg_roles r WHERE r.oid = a.usesysid AND r.rolsuper))""";
+
+    private static final String LASTING_CONSUMERS =
+            "SELECT coalesce(a.application_name, '') " + CONSUMERS + " AND NOT (" + MAY_END + ") LIMIT 100";
+
+    /**
+     * A consumer may reconnect at once, and PostgreSQL refuses that only when its shutdown has begun. So this runs in the
+     * server until the shutdown ends its session.
+     */
+    private static final String END_CONSUMERS = """
+            SET statement_timeout = 0;
+            SET client_min_messages = error;
+            DO $$ BEGIN
+              WHILE pg_catalog.clock_timestamp() < pg_catalog.now() + %d * interval '1 millisecond'
+                    AND pg_catalog.pg_has_role('pg_signal_backend', 'USAGE') LOOP
+                PERFORM pg_catalog.pg_stat_clear_snapshot();
+                PERFORM pg_catalog.pg_terminate_backend(w.pid) %s AND %s;
+                PERFORM pg_catalog.pg_sleep(0.001);
+              END LOOP;
+            END $$""";
 
     private static final String TOO_SLOW = "PostgreSQL doesn't answer in time";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
@@ -112,6 +146,52 @@ public class SettingsClient {
                 .toCompletionStage()
                 .toCompletableFuture()
                 .completeOnTimeout(Optional.of(TOO_SLOW), timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** The application names of the logical consumers that this login may not end. Blocks for three seconds at most; empty without an answer. */
+    public Optional<Set<String>> lastingConsumers(String host, int port, Login login) {
+        if (reach.forbids(InetAddress.ofLiteral(host))) {
+            return Optional.empty();
+        }
+        return within(
+                sessions.by(new Target(host, port, login), this::open)
+                        .pool()
+                        .query(LASTING_CONSUMERS)
+                        .collecting(Collectors.mapping(row -> row.getString(0), Collectors.toSet()))
+                        .execute()
+                        .map(names -> Optional.of(names.value()))
+                        .otherwise(Optional.empty()),
+                Optional.empty());
+    }
+
+    /**
+     * Ends each logical walsender that this login may end, again and again, until the server shuts down or the time is
+     * over. Blocks until that has begun, for three seconds at most. Answers why it hasn't.
+     */
+    public Optional<String> endConsumers(String host, int port, Login login, Duration time) {
+        if (reach.forbids(InetAddress.ofLiteral(host))) {
+            return Optional.of(closed(host));
+        }
+        PgConnectOptions server = options(new Target(host, port, login))
+                .setIdleTimeout(Math.toIntExact(time.plus(TIMEOUT).toSeconds()));
+        String loop = END_CONSUMERS.formatted(time.toMillis(), CONSUMERS, MAY_END);
+        return within(
+                PgConnection.connect(vertx, server)
+                        .map(session -> {
+                            session.exceptionHandler(
+                                    ended -> LOG.debugf("the session that ends logical consumers is over: %s", ended));
+                            session.query(loop).execute().onComplete(_ -> session.close());
+                            return Optional.<String>empty();
+                        })
+                        .otherwise(failure -> Optional.of(why(failure, port))),
+                Optional.of(TOO_SLOW));
+    }
+
+    private static <T> T within(Future<T> answer, T otherwise) {
+        return answer.toCompletionStage()
+                .toCompletableFuture()
+                .completeOnTimeout(otherwise, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private static String closed(String host) {

@@ -1,2 +1,2 @@
-/** Whether a PostgreSQL server listens somewhere. Knows no SQL and no credentials. */
+/** Whether a PostgreSQL server listens somewhere, and the little that Siaga does there by SQL. */
 package dev.siaga.adapter.postgres;

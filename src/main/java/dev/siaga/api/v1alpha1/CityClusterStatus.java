@@ -26,11 +26,12 @@ public record CityClusterStatus(
                 "Position in the write-ahead log as PostgreSQL prints it: written on a primary, received elsewhere.")
         String position,
 
-        @JsonPropertyDescription("Replication lag in bytes, from the primary city's last known position.")
+        @JsonPropertyDescription(
+                "Replication lag in bytes: how far the WAL that this city has replayed is behind the primary city's last known position.")
         Long lagBytes,
 
         @JsonPropertyDescription(
-                "How old what this city has may be, in seconds: since when the primary's known position has been beyond this city's, counted at the place that shows it. Known to within two renewals; absent until positions have been followed for long enough.")
+                "How old the data may be that this city's readers see, in seconds: since when the primary's known position has been beyond what this city has replayed, counted at the place that shows it. Known to within two renewals; absent until positions have been followed for long enough.")
         Long lagSeconds,
 
         @JsonPropertyDescription("PostgreSQL's system identifier: equal in all cities of an estate.")

@@ -102,7 +102,7 @@ class ParsingTest {
         assertEquals(Optional.of(Instant.ofEpochSecond(1795173226)), status.dcsLastSeen());
         assertEquals(new PatroniIdentity("4.1.5", "orders-db", "orders-db-jakarta-0"), status.patroni());
         assertEquals(
-                new Replication("orders-db-jakarta-1", "10.10.1.2", "streaming", "async"),
+                new Replication("orders-db-jakarta-1", "replicator", "10.10.1.2", "streaming", "async"),
                 status.replication().getFirst());
         assertFalse(status.failsafeActive());
         assertFalse(status.pendingRestart());

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
-import dev.siaga.rules.failover.model.Timing;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -19,9 +17,8 @@ import java.util.Properties;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.postgresql.PGConnection;
 
-/** A database that is alive but can't go on: its clients take all of it, a reader won't let it stop, its disk is full, its data is spoilt. */
+/** A database that is alive but can't go on: its clients take all of it, its disk is full, its data is spoilt. */
 @Tag("slow")
 class DatabaseFaultIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
@@ -43,41 +40,6 @@ class DatabaseFaultIT extends FaultScenario {
             }
         }
         tell("connections-exhausted taken=" + taken.size());
-    }
-
-    @Test
-    @Order(2)
-    @Fault("demotion-held-up")
-    void a_reader_that_holds_up_a_planned_demotion_has_it_called_off_and_costs_a_bounded_outage_and_no_row()
-            throws Exception {
-        var to = others().getFirst();
-        decodeLogically(running().estate().primary().orElseThrow());
-        running().awaitWrites(City.ALL, PATIENCE);
-        // Only now, or the city would give up while PostgreSQL restarts.
-        awaitDecision(List.of(old()), "Serving");
-        giveUpSoon();
-        var allowed = RTO.plus(inheritedWait());
-
-        try (var reader = Superuser.replicating(running().estate().primary().orElseThrow())) {
-            neverRead(reader);
-            running().policies().askToMove(to, "held-up");
-            awaitDecision(List.of(old()), "Switching");
-            running().until("the move to be called off", PATIENCE, () -> announces(old(), "SwitchoverCalledOff"));
-            // The city gives primacy up, and so gets a database that Patroni ended at once; it may take primacy back.
-            running().until("the city to give up", PATIENCE, () -> announces(old(), "DatabaseDown"));
-            running().awaitWrites(City.ALL, PATIENCE);
-            tell("demotion-held-up");
-            assertTrue(outage().compareTo(allowed) < 0, () -> "writes were impossible for " + outage());
-        }
-        running().settle();
-        assertEquals(List.of(), lost());
-        running().policies().withdrawMove();
-    }
-
-    /** How much longer the city waits for its database, because earlier scenarios have made reigns short. */
-    private Duration inheritedWait() {
-        int shortReigns = running().policies().record(old()).orElseThrow().shortTerms();
-        return Timing.doubled(DOWN_AFTER, shortReigns).minus(DOWN_AFTER);
     }
 
     @Test
@@ -132,30 +94,6 @@ class DatabaseFaultIT extends FaultScenario {
         login.setProperty("user", Estate.USER);
         login.setProperty("password", Estate.PASSWORD);
         return DriverManager.getConnection("jdbc:postgresql://" + leader.address() + "/orders?sslmode=disable", login);
-    }
-
-    /** A primary whose log can be decoded; its PostgreSQL restarts for that. */
-    private void decodeLogically(DatabaseMember leader) throws Exception {
-        configure(leader.city(), "{\"postgresql\": {\"parameters\": {\"wal_level\": \"logical\"}}}");
-        running()
-                .until(
-                        "the new setting to wait for a restart",
-                        PATIENCE,
-                        () -> PatroniRest.restart(leader).statusCode() == HttpURLConnection.HTTP_OK);
-        assertEquals("logical", Superuser.ask(leader, "SHOW wal_level"));
-    }
-
-    /** A subscriber that takes a stream and never confirms anything. */
-    private static void neverRead(Connection reader) throws SQLException {
-        var replication = reader.unwrap(PGConnection.class).getReplicationAPI();
-        replication
-                .createReplicationSlot()
-                .logical()
-                .withSlotName("held_up")
-                .withOutputPlugin("test_decoding")
-                .withTemporaryOption()
-                .make();
-        replication.replicationStream().logical().withSlotName("held_up").start();
     }
 
     /** PostgreSQL doesn't start without this folder, which is empty. */

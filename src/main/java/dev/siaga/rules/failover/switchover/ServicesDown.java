@@ -59,7 +59,7 @@ public final class ServicesDown {
                 .filter(city -> serves(q, city)
                         && SwitchoverPreconditions.of(s, q, record, city).isEmpty())
                 .findFirst()
-                .map(city -> Switchover.begin(s, q, record, new Estate.SwitchoverRequest(city, id(record))));
+                .map(city -> Switchover.demote(s, q, record, new Estate.SwitchoverRequest(city, id(record))));
     }
 
     /** What is said while nothing is done. */

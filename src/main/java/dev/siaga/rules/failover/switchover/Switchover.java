@@ -31,7 +31,7 @@ import java.util.Set;
  * A planned move. The holder has its commits wait for the successor, writes down whom it hands over to and lets Patroni
  * demote cleanly. When no member accepts writes it says so, with the position it stopped at; where its commits didn't
  * wait, only once the last primary runs in recovery. The successor takes over when it has received that position, so no
- * acknowledged write is lost. Each half has a time limit, after which the old primary goes on.
+ * acknowledged write is lost. Each half has a time limit, after which the old primary goes on, unless its shutdown hangs.
  */
 public final class Switchover {
 
@@ -56,9 +56,10 @@ public final class Switchover {
                         : begin(s, q, record, request));
     }
 
-    static FailoverDecision begin(
+    private static FailoverDecision begin(
             Snapshot s, Quorum.Reachable q, EpochRecord record, Estate.SwitchoverRequest request) {
-        Optional<String> obstacle = SwitchoverPreconditions.of(s, q, record, request.to());
+        Optional<String> obstacle =
+                SwitchoverPreconditions.of(s, q, record, request.to()).or(() -> SwitchoverPreconditions.consumers(s));
         if (obstacle.isPresent()) {
             // Meanwhile commits wait for whom they wait without a move.
             return SyncStandbySelection.serving(s, q, record)
@@ -66,6 +67,12 @@ public final class Switchover {
                             Reason.SWITCHOVER_WAITS,
                             "the switchover %s to %s waits: %s".formatted(request.id(), request.to(), obstacle.get())));
         }
+        return demote(s, q, record, request);
+    }
+
+    /** The next step of a switchover whose preconditions hold. */
+    static FailoverDecision demote(
+            Snapshot s, Quorum.Reachable q, EpochRecord record, Estate.SwitchoverRequest request) {
         return SwitchoverSyncPhase.before(s, q, record, request.to())
                 .orElseGet(() -> new Demote(
                         record.epoch(),
@@ -87,7 +94,8 @@ public final class Switchover {
                 && !record.knows(id)
                 && !coolingDown(s, record)
                 && AlertLevel.of(s).level() == SiagaLevel.NORMAL
-                && SwitchoverPreconditions.of(s, q, record, estate.preferred()).isEmpty();
+                && SwitchoverPreconditions.of(s, q, record, estate.preferred()).isEmpty()
+                && SwitchoverPreconditions.consumers(s).isEmpty();
         return due ? Optional.of(new Estate.SwitchoverRequest(estate.preferred(), id)) : Optional.empty();
     }
 
@@ -103,6 +111,16 @@ public final class Switchover {
         Observation seen = s.observation();
         EpochRecord record = q.holdersRecord().orElseThrow();
         EpochRecord.Handover move = q.openHandover().orElseThrow();
+        if (tooLong(s, move) && stillStops(s, record) && record.hasAllCommitsIn(move.to(), s.estate())) {
+            return new StepDown(
+                    record.epoch(),
+                    Reason.SWITCHING,
+                    "switchover %s: the primary is still shutting down after %d s, and %s has every acknowledged write; ending the permit, so that the fence stops it"
+                            .formatted(
+                                    move.id(),
+                                    Duration.between(move.at(), s.now()).toSeconds(),
+                                    move.to()));
+        }
         if (tooLong(s, move)) {
             return goesOn(
                     record,
@@ -229,6 +247,16 @@ public final class Switchover {
         return s.lastPrimary()
                 .filter(last -> last.toldToStandBy() && last.timeline() == record.timeline())
                 .isPresent();
+    }
+
+    /** A shutdown can't be cancelled: such a primary accepts no write before it has stopped, however long that takes. */
+    private static boolean stillStops(Snapshot s, EpochRecord record) {
+        return turned(s, record)
+                && s.observation().members().stream()
+                        .anyMatch(m -> m instanceof Member.Stopped down
+                                && down.stopping()
+                                && down.name()
+                                        .equals(s.lastPrimary().orElseThrow().member()));
     }
 
     private static boolean promoted(Snapshot s, EpochRecord record) {

@@ -8,10 +8,31 @@ import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.words.City;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Why a planned move can't begin to hand primacy to a city now. */
 final class SwitchoverPreconditions {
+    private static final int MOST_NAMES = 3;
+
     private SwitchoverPreconditions() {}
+
+    /**
+     * PostgreSQL's shutdown waits without limit until each logical consumer has confirmed all changes, and nobody can
+     * commit meanwhile. Only a switchover that can wait asks this: while all services are down, waiting is the outage.
+     */
+    static Optional<String> consumers(Snapshot s) {
+        return s.observation()
+                .running(Member.Role.PRIMARY)
+                .map(primary -> primary.followers().consumers())
+                .filter(names -> !names.isEmpty())
+                .map(names ->
+                        "the primary's shutdown may wait without limit for logical consumers that Siaga can't end (application_name %s): stop them, or see docs/switchover.md#logical-consumers"
+                                .formatted(names.stream()
+                                        .sorted()
+                                        .limit(MOST_NAMES)
+                                        .map("'%.63s'"::formatted)
+                                        .collect(Collectors.joining(", "))));
+    }
 
     static Optional<String> of(Snapshot s, Quorum.Reachable q, EpochRecord record, City to) {
         Heartbeat target = q.heartbeats().get(to);

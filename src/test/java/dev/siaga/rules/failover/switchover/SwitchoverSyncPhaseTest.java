@@ -15,6 +15,7 @@ import dev.siaga.rules.failover.Given;
 import dev.siaga.rules.failover.Members;
 import dev.siaga.rules.failover.SynchronousGiven;
 import dev.siaga.rules.failover.model.Estate;
+import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.FailoverDecision.AcquireEpoch;
 import dev.siaga.rules.failover.model.FailoverDecision.Demote;
 import dev.siaga.rules.failover.model.FailoverDecision.Hold;
@@ -198,6 +199,19 @@ class SwitchoverSyncPhaseTest {
         assertEquals(
                 Reason.SWITCHING,
                 assertInstanceOf(Hold.class, stopped(state).decision()).reason());
+    }
+
+    /** Nobody could write if the switchover were cancelled. */
+    @Test
+    void one_whose_shutdown_hangs_is_fenced_if_the_successor_has_everything() {
+        Given hanging = stopped("stopping").handover(BANDUNG, Duration.ofSeconds(21));
+
+        assertInstanceOf(FailoverDecision.StepDown.class, hanging.decision());
+        assertInstanceOf(
+                FailoverDecision.AbortSwitchover.class,
+                hanging.record(SynchronousGiven.record(SyncStandbySet.NONE))
+                        .handover(BANDUNG, Duration.ofSeconds(21))
+                        .decision());
     }
 
     @ParameterizedTest

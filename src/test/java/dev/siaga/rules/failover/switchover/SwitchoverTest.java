@@ -9,14 +9,20 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.Given;
+import dev.siaga.rules.failover.Members;
 import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Reason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Jakarta hands primacy to Bandung, and its API server lets nobody undo what makes it a standby. */
@@ -40,6 +46,32 @@ class SwitchoverTest {
         assertInstanceOf(FailoverDecision.Demote.class, due.decision());
 
         assertInstanceOf(FailoverDecision.Serve.class, due.heartbeat(UNSTEADY).decision());
+    }
+
+    @Test
+    void it_waits_while_a_logical_consumer_could_hold_up_the_shutdown() {
+        var hold = assertInstanceOf(
+                FailoverDecision.Hold.class,
+                in(JAKARTA).requested(BANDUNG, "move-1").observation(consumed()).decision());
+
+        assertEquals(Reason.SWITCHOVER_WAITS, hold.reason());
+        assertTrue(hold.message().contains("'debezium'"), hold::message);
+        assertInstanceOf(
+                FailoverDecision.Serve.class,
+                in(JAKARTA)
+                        .failingBackTo(BANDUNG)
+                        .heldFor(Duration.ofHours(1))
+                        .observation(consumed())
+                        .decision());
+    }
+
+    private static Observation consumed() {
+        return new Observation.Observed(
+                NOW,
+                List.of(Members.feeding(
+                        "member-0", Member.Role.PRIMARY, Followers.UNKNOWN.withConsumers(Set.of("debezium")))),
+                Given.primary().settings(),
+                Duration.ZERO);
     }
 
     @Test

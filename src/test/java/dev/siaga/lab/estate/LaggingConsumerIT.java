@@ -1,0 +1,154 @@
+package dev.siaga.lab.estate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.api.v1alpha1.CityCluster;
+import dev.siaga.api.v1alpha1.CityClusterStatus;
+import dev.siaga.lab.City;
+import dev.siaga.lab.client.LaggingConsumer;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Somebody receives the primary's changes and doesn't apply them: a logical consumer, or a standby whose replay is paused. */
+@Tag("slow")
+class LaggingConsumerIT extends FaultScenario {
+    /** As for any other switchover on a busy machine. */
+    private static final Duration OUTAGE = Duration.ofSeconds(20);
+
+    private static final Duration RTO = Duration.ofSeconds(60);
+    private static final String LOGIN = "{\"spec\": {\"patroni\": {\"postgresSecret\": %s}}}";
+
+    @Test
+    @Order(1)
+    @Fault("lagging-consumer")
+    void a_switchover_waits_for_a_lagging_consumer_without_a_login_and_ends_it_with_one() throws Exception {
+        var to = others().getFirst();
+        var primary = running().estate().awaitPrimary();
+        var clusters = new CityClusters(lab());
+        Superuser.run(primary, "orders", "CREATE ROLE capture LOGIN REPLICATION PASSWORD 'lab-capture'");
+        clusters.change(old(), LOGIN.formatted("null"));
+        try (var consumer = consumer(primary, "debezium", "capture", "lab-capture")) {
+            running().policies().askToMove(to, "consumed");
+            running()
+                    .until(
+                            "the switchover to wait for the consumer",
+                            PATIENCE,
+                            () -> decides(old(), "SwitchoverWaits")
+                                    && status(old())
+                                            .orElseThrow()
+                                            .lastDecision()
+                                            .message()
+                                            .contains("'debezium'"));
+            awaitNothingMovesFor(Duration.ofSeconds(5));
+            assertUnnoticed();
+            assertEquals(1, consumer.streams(), "its stream was left alone");
+
+            clusters.change(old(), LOGIN.formatted("\"orders-db-siaga\""));
+            running().awaitWhole(to, PATIENCE);
+            running().awaitWrites(City.ALL, PATIENCE);
+        }
+        var outage = report("lagging-consumer");
+
+        assertTrue(outage.compareTo(OUTAGE) < 0, "writes were impossible for " + outage);
+        assertEquals(1, moves());
+        Superuser.run(running().estate().awaitPrimary(), "orders", "DROP ROLE capture");
+    }
+
+    /** It has a member's name, so it isn't suspected, and Siaga's login may not end a superuser. */
+    @Test
+    @Order(2)
+    @Fault("demotion-held-up")
+    void a_consumer_that_siaga_neither_sees_nor_ends_costs_a_bounded_outage_and_no_row() throws Exception {
+        var primary = running().estate().awaitPrimary();
+        try (var _ = consumer(primary, primary.pod(), "postgres", "lab-superuser")) {
+            running().policies().askToMove(others().getFirst(), "held-up");
+            running().until("a new epoch", PATIENCE, () -> running().policies().epoch() > epochBefore());
+            running().awaitWrites(City.ALL, PATIENCE);
+        }
+        running().settle();
+        var outage = report("demotion-held-up");
+
+        assertTrue(outage.compareTo(RTO) < 0, "writes were impossible for " + outage);
+        assertFalse(announces(old(), "SwitchoverCalledOff"), "the old primary was said to go on");
+    }
+
+    @Test
+    @Order(3)
+    @Fault("replay-paused")
+    void a_city_whose_replay_is_paused_is_shown_as_lagging_and_is_not_read() throws Exception {
+        var paused = others().getFirst();
+        var members = running().estate().members(paused);
+        onEach(members, "SELECT pg_wal_replay_pause()");
+        try {
+            running()
+                    .until(
+                            "the level to say so",
+                            PATIENCE,
+                            () -> status(old()).orElseThrow().levelReasons().stream()
+                                    .anyMatch(reason -> reason.contains("replay of a standby in " + paused)));
+            running()
+                    .until(
+                            "the condition to say so",
+                            PATIENCE,
+                            () -> shown(paused).conditions().stream()
+                                    .anyMatch(condition -> condition.getReason().equals("ReplayBehind")));
+            running().until("its readers to be led elsewhere", PATIENCE, () -> {
+                var led = running().estate().led(paused, "orders-ro");
+                return !led.isEmpty()
+                        && members.stream().map(DatabaseMember::ip).noneMatch(led::contains);
+            });
+            var shown = shown(paused);
+            running()
+                    .judges()
+                    .tell("replay-paused lag_bytes=%d lag_s=%d".formatted(shown.lagBytes(), shown.lagSeconds()));
+            assertTrue(shown.lagBytes() > 0 && shown.lagSeconds() > 10, shown::toString);
+        } finally {
+            onEach(members, "SELECT pg_wal_replay_resume()");
+        }
+        running()
+                .until(
+                        "its lag to end",
+                        PATIENCE,
+                        () -> shown(paused).conditions().stream()
+                                .anyMatch(condition -> condition.getReason().equals("WithinRecoveryPoint")));
+        assertNothingMoved();
+    }
+
+    private LaggingConsumer consumer(DatabaseMember primary, String name, String user, String password) {
+        var consumer = LaggingConsumer.start(primary.address() + "/orders", name, user, password);
+        // Some seconds of changes: Siaga has polled the primary since.
+        running().until("the consumer to read", PATIENCE, () -> consumer.changes() > 1000);
+        return consumer;
+    }
+
+    private Duration report(String name) throws SQLException {
+        var outage = longestOutage(begun());
+        var lost = lost();
+        running().judges().tell("%s outage_s=%.1f lost_rows=%d".formatted(name, Verdict.seconds(outage), lost.size()));
+        running().policies().withdrawMove();
+        assertEquals(List.of(), lost);
+        return outage;
+    }
+
+    /** A city as the primary city shows it. */
+    private CityClusterStatus shown(City city) {
+        return client(old())
+                .resources(CityCluster.class)
+                .inNamespace(Estate.NAMESPACE)
+                .withName(city.name())
+                .get()
+                .getStatus();
+    }
+
+    private static void onEach(List<DatabaseMember> members, String sql) throws SQLException {
+        for (DatabaseMember member : members) {
+            Superuser.run(member, "orders", sql);
+        }
+    }
+}
