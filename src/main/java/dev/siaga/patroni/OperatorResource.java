@@ -61,7 +61,8 @@ public class OperatorResource {
         ObjectNode lacking = JsonNodeFactory.instance.objectNode();
         if (acts) {
             notes.configuration(city)
-                    .flatMap(config -> Upkeep.of(config, city.slotsOfOthers()))
+                    .flatMap(config ->
+                            Upkeep.of(config, city.slotsOfOthers(), () -> new SlotLimit(client, members).of(city)))
                     .ifPresent(upkeep -> lacking.setAll(upkeep.document()));
             undone(estate, maker).ifPresent(follow -> lacking.setAll(follow.document()));
         }

@@ -10,6 +10,7 @@ import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.Upkeep;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.LocalCity;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
@@ -50,8 +51,14 @@ public class WriteAccessCheck {
     private final Map<EstateRuntime, Long> dueAt = Collections.synchronizedMap(new WeakHashMap<>());
 
     @Inject
-    WriteAccessCheck(PatroniClient patroni, PatroniMembers members, OperatorResource resources) {
-        this((city, member) -> patroni.tryChange(member, city.slotsOfOthers()), patroni::putRight, members, resources);
+    WriteAccessCheck(
+            PatroniClient patroni, PatroniMembers members, OperatorResource resources, KubernetesClient client) {
+        this(
+                (city, member) ->
+                        patroni.tryChange(member, city.slotsOfOthers(), () -> new SlotLimit(client, members).of(city)),
+                patroni::putRight,
+                members,
+                resources);
     }
 
     public WriteAccessCheck(

@@ -195,6 +195,18 @@ class StorageInspectorIT {
     }
 
     @Test
+    void a_slot_may_hold_a_fifth_of_the_smallest_data_volume() {
+        var limit = new SlotLimit(client, members);
+        assertEquals(Optional.empty(), limit.of(estate.local()));
+
+        member("small", "Retain", "{}");
+        assertEquals(Optional.of((1L << 30) / 5), limit.of(estate.local()));
+
+        pods.getFirst().getSpec().getVolumes().clear();
+        assertEquals(Optional.of(4L << 30), limit.of(estate.local()));
+    }
+
+    @Test
     void a_member_that_is_never_promoted_is_named() {
         member("reporting", "Retain", "{\"nofailover\": true}");
 

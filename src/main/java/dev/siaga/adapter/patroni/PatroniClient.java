@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -123,11 +124,12 @@ public class PatroniClient {
      * @param slots those that this city keeps for the others while it is primary
      * @return what has to be changed in the configuration as it stands; empty when it is as it should be
      */
-    public PatroniAnswer<Optional<Upkeep>> tryChange(PatroniMember member, Set<String> slots) {
+    public PatroniAnswer<Optional<Upkeep>> tryChange(
+            PatroniMember member, Set<String> slots, Supplier<Optional<Long>> slotLimit) {
         ObjectNode nothing = ConfigPatch.nothing().document();
         return answer(
                 ask(member, api -> api.patchConfig(address(member), authorization(member), nothing)),
-                body -> Upkeep.of(body, slots));
+                body -> Upkeep.of(body, slots, slotLimit));
     }
 
     /** Changes what {@link #tryChange} found. Safe to repeat. */

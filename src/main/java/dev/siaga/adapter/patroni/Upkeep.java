@@ -7,6 +7,7 @@ import dev.siaga.adapter.wire.Fields;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 public record Upkeep(ObjectNode document) {
     private static final String STANDBY = "standby_cluster";
     private static final String SLOT = "primary_slot_name";
+    private static final String SLOT_LIMIT = "max_slot_wal_keep_size";
     private static final String TYPE = "type";
     private static final String PHYSICAL = "physical";
     private static final String CLUSTER = "cluster_type";
@@ -27,14 +29,15 @@ public record Upkeep(ObjectNode document) {
      * Empty when the configuration is as it should be.
      *
      * @param slots those that this city keeps for the others while it is primary
+     * @param slotLimit the bytes of WAL that a slot may hold. It is asked only if the configuration has no limit; empty while that isn't known
      */
-    public static Optional<Upkeep> of(byte[] configuration, Set<String> slots) {
-        return Optional.of(change(Fields.tree(configuration), slots))
+    public static Optional<Upkeep> of(byte[] configuration, Set<String> slots, Supplier<Optional<Long>> slotLimit) {
+        return Optional.of(change(Fields.tree(configuration), slots, slotLimit))
                 .filter(document -> !document.isEmpty())
                 .map(Upkeep::new);
     }
 
-    private static ObjectNode change(JsonNode configuration, Set<String> slots) {
+    private static ObjectNode change(JsonNode configuration, Set<String> slots, Supplier<Optional<Long>> slotLimit) {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         // With a slot that is null Patroni can't write the recovery settings, and the member never starts.
         JsonNode standby = configuration.path(STANDBY);
@@ -49,6 +52,13 @@ public record Upkeep(ObjectNode document) {
         if (!slots.isEmpty()
                 && !configuration.path("postgresql").path("use_slots").asBoolean(true)) {
             document.withObject("/postgresql").put("use_slots", true);
+        }
+        // By PostgreSQL's default, the slot of a city that stays away holds WAL until the disk is full.
+        if (!slots.isEmpty() && !configuration.at("/postgresql/parameters").hasNonNull(SLOT_LIMIT)) {
+            slotLimit
+                    .get()
+                    .ifPresent(bytes ->
+                            document.withObject("/postgresql/parameters").put(SLOT_LIMIT, (bytes >> 20) + "MB"));
         }
         return document;
     }

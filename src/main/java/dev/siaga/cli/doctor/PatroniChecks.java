@@ -128,7 +128,7 @@ final class PatroniChecks {
                         Finding.advice(
                                 "slots' size",
                                 "nothing bounds what a slot holds: a city that stays away fills the primary's disk",
-                                "set max_slot_wal_keep_size in postgresql.parameters to what the disk can spare"))
+                                "set max_slot_wal_keep_size in postgresql.parameters to what the disk can spare. If it is missing after the dry run, Siaga sets a fifth of the volume"))
                 .ifPresent(findings::add);
         return findings.isEmpty() && !wanted.isEmpty()
                 ? List.of(Finding.good("slots", "one for each other city, while this one is primary"))

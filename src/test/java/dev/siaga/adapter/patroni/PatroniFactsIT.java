@@ -92,8 +92,9 @@ class PatroniFactsIT extends TwoClusters {
                 .formatted(standby.port())));
         assertTrue(status(standby).filter(MemberStatus::running).isEmpty(), "it shouldn't have started");
 
-        Optional<Upkeep> lacking =
-                client.tryChange(standby.open(), Set.of()).asOptional().orElseThrow();
+        Optional<Upkeep> lacking = client.tryChange(standby.open(), Set.of(), Optional::empty)
+                .asOptional()
+                .orElseThrow();
         client.putRight(standby.open(), lacking.orElseThrow());
 
         oneStreamsFromTheOther();
@@ -105,7 +106,10 @@ class PatroniFactsIT extends TwoClusters {
         for (RealPatroni one : List.of(primary, standby)) {
             change(one, "{'slots':{'everywhere':{'type':'physical'}}}");
             until("the slot", () -> configuration(one).path("slots").has("everywhere"));
-            change(one, Upkeep.of(bytes(configuration(one)), Set.of("marked")).orElseThrow());
+            change(
+                    one,
+                    Upkeep.of(bytes(configuration(one)), Set.of("marked"), Optional::empty)
+                            .orElseThrow());
         }
         until(
                 "slots",
@@ -229,17 +233,17 @@ class PatroniFactsIT extends TwoClusters {
         try {
             standby.secure(own, authority.certificatePem(), "optional");
             until("TLS", () -> client.status(bare).asOptional().isPresent());
-            var refused = assertInstanceOf(Refused.class, client.tryChange(bare, Set.of()));
+            var refused = assertInstanceOf(Refused.class, client.tryChange(bare, Set.of(), Optional::empty));
             assertEquals(403, refused.status());
             assertTrue(refused.message().contains("certificate"), refused.message());
-            assertInstanceOf(Answered.class, client.tryChange(shown, Set.of()));
+            assertInstanceOf(Answered.class, client.tryChange(shown, Set.of(), Optional::empty));
 
             standby.secure(own, authority.certificatePem(), "required");
             until("no answer", () -> client.status(bare).asOptional().isEmpty());
             var unreachable = assertInstanceOf(Unreachable.class, client.status(bare));
             assertTrue(unreachable.reason().contains("handshake_failure"), unreachable.reason());
             assertInstanceOf(Answered.class, client.status(shown));
-            assertInstanceOf(Answered.class, client.tryChange(shown, Set.of()));
+            assertInstanceOf(Answered.class, client.tryChange(shown, Set.of(), Optional::empty));
         } finally {
             standby.unsecure();
         }

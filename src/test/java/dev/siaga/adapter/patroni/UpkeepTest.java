@@ -3,6 +3,7 @@ package dev.siaga.adapter.patroni;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -60,9 +61,30 @@ class UpkeepTest {
                 change("{'standby_cluster':{'host':'10.10.1.1','primary_slot_name':null}}"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "{} | {'postgresql':{'parameters':{'max_slot_wal_keep_size':'2048MB'}}}",
+                "{'max_slot_wal_keep_size':null} | {'postgresql':{'parameters':{'max_slot_wal_keep_size':'2048MB'}}}",
+                "{'max_slot_wal_keep_size':'50GB'} | {}",
+                "{'max_slot_wal_keep_size':-1} | {}",
+            })
+    void slotsGetALimitUnlessSomebodyHasChosenOne(String parameters, String change) {
+        String configuration = "{'slots':%s,'postgresql':{'parameters':%s}}".formatted(MARKED, parameters);
+
+        assertEquals(change, change(configuration, Optional.of(2L << 30), "a"));
+        assertEquals("{}", change(configuration, Optional.of(2L << 30)), "where Siaga makes no slot");
+    }
+
     private static String change(String configuration, String... slots) {
+        return change(configuration, Optional.empty(), slots);
+    }
+
+    private static String change(String configuration, Optional<Long> limit, String... slots) {
         byte[] json = configuration.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        return Upkeep.of(json, new TreeSet<>(Set.of(slots)))
+        return Upkeep.of(json, new TreeSet<>(Set.of(slots)), () -> limit)
                 .map(patch -> patch.document().toString().replace('"', '\''))
                 .orElse("{}");
     }
