@@ -19,6 +19,9 @@ final class CityStorage {
     /** Whether the snapshot of a member's present volume is ready; absent while nobody has asked for one. */
     private final Map<Member, Boolean> snapshots = new HashMap<>();
 
+    /** The same, by the ID of the discard. */
+    private final Map<String, Map<Member, Boolean>> snapshotsOfRewinds = new HashMap<>();
+
     private Optional<String> approved = Optional.empty();
     private boolean asked;
 
@@ -51,7 +54,7 @@ final class CityStorage {
     Storage.Inspection inspect(Discard discard, boolean make) {
         Discarding can = estate.scenario.discarding();
         if (discard.kind() == Discard.Kind.REWIND) {
-            return Storage.Inspection.of(can.guards() ? Copy.ASSURED : new Copy.Impossible("no guards"));
+            return Storage.Inspection.of(beforeRewind(can, discard, make));
         }
         List<Member> old =
                 discard.kind() == Discard.Kind.DELETE_CLAIMS ? olderThan(discard.olderThan()) : named(discard);
@@ -59,18 +62,28 @@ final class CityStorage {
                 switch (can.volumes()) {
                     case RETAINED -> Copy.ASSURED;
                     case DELETED -> old.isEmpty() ? Copy.ASSURED : new Copy.Impossible("no snapshots");
-                    case WITH_SNAPSHOTS -> snapshot(old, make);
+                    case WITH_SNAPSHOTS -> snapshot(snapshots, old, make);
                 });
     }
 
-    private Copy snapshot(List<Member> members, boolean make) {
+    /** A retained volume is no copy here, and neither is the snapshot of an earlier rewind. */
+    private Copy beforeRewind(Discarding can, Discard discard, boolean make) {
+        if (can.guards()) {
+            return Copy.ASSURED;
+        }
+        return can.volumes() == Discarding.Volumes.WITH_SNAPSHOTS
+                ? snapshot(snapshotsOfRewinds.computeIfAbsent(discard.id(), _ -> new HashMap<>()), named(discard), make)
+                : new Copy.Impossible("no guards");
+    }
+
+    private Copy snapshot(Map<Member, Boolean> ready, List<Member> members, boolean make) {
         for (Member member : members) {
-            if (make && snapshots.putIfAbsent(member, false) == null) {
+            if (make && ready.putIfAbsent(member, false) == null) {
                 estate.copies.account(member);
-                estate.world.after(estate.world.between(World.S, 8 * World.S), () -> snapshots.replace(member, true));
+                estate.world.after(estate.world.between(World.S, 8 * World.S), () -> ready.replace(member, true));
             }
         }
-        return members.stream().allMatch(member -> snapshots.getOrDefault(member, false))
+        return members.stream().allMatch(member -> ready.getOrDefault(member, false))
                 ? Copy.ASSURED
                 : new Copy.Pending("snapshots");
     }

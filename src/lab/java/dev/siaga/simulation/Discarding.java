@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * What a history's policy says about discards, and which copies its cities can make.
  *
- * @param guards whether members keep their WAL before a rewind
+ * @param guards whether members keep their WAL and their data before a rewind
  */
 record Discarding(Mode mode, boolean guards, Volumes volumes) {
     enum Volumes {
@@ -25,6 +25,10 @@ record Discarding(Mode mode, boolean guards, Volumes volumes) {
 
     /** Each holds for 128 seeds in a row, so that it meets every other choice that the low bits of a seed make. */
     static Discarding of(long seed) {
-        return ALL.get(Math.floorMod(seed >> 7, ALL.size()));
+        Discarding chosen = ALL.get(Math.floorMod(seed >> 7, ALL.size()));
+        // In every other round, snapshots must take the place of the guards.
+        return chosen.volumes() == Volumes.WITH_SNAPSHOTS && Math.floorDiv(seed >> 7, ALL.size()) % 2 != 0
+                ? new Discarding(chosen.mode(), false, chosen.volumes())
+                : chosen;
     }
 }
