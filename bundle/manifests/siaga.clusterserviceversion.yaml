@@ -510,6 +510,7 @@ spec:
                 app.kubernetes.io/component: "operator"
             spec:
               serviceAccountName: "siaga"
+              priorityClassName: "siaga"
               terminationGracePeriodSeconds: 15
               securityContext:
                 runAsNonRoot: true
@@ -518,7 +519,10 @@ spec:
               topologySpreadConstraints:
               - maxSkew: 1
                 topologyKey: "kubernetes.io/hostname"
-                whenUnsatisfiable: "ScheduleAnyway"
+                whenUnsatisfiable: "DoNotSchedule"
+                nodeTaintsPolicy: "Honor"
+                matchLabelKeys:
+                - "pod-template-hash"
                 labelSelector:
                   matchLabels:
                     app.kubernetes.io/name: "siaga"

@@ -87,7 +87,7 @@ namespaceOverride: ""
 replicas: 2
 
 # The names of further operator Deployments. Each runs the namespaces whose label siaga.dev/shard has its name, and has
-# the same values as the first (docs/sizing.md#shards). settings.SIAGA_MAX_ESTATES limits each of them.
+# the same values as the first (docs/sizing.md#shards). settings.SIAGA_MAX_ESTATES limits each of them, to 100 by default.
 shards: []
 
 # A quarter of the memory limit is heap: enough for a hundred estates. On a Node with no processor time to spare the request is what an operator gets, and who gets
@@ -95,7 +95,7 @@ shards: []
 resources:
   requests: {cpu: 250m, memory: 256Mi}
   limits: {memory: 512Mi}
-# Where Nodes run full: a class above that of ordinary Pods. Who is preempted can't renew primacy either.
+# If it is empty, the operator has the chart's own class siaga, and the quorum has none.
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []

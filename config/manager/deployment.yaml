@@ -14,6 +14,7 @@ spec:
       labels: {app.kubernetes.io/name: siaga, app.kubernetes.io/component: operator}
     spec:
       serviceAccountName: siaga
+      priorityClassName: siaga
       terminationGracePeriodSeconds: 15
       securityContext:
         runAsNonRoot: true
@@ -21,7 +22,10 @@ spec:
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
+          # Only Nodes that can take the Pod count, so both Pods run also in a cluster with one Node.
+          whenUnsatisfiable: DoNotSchedule
+          nodeTaintsPolicy: Honor
+          matchLabelKeys: [pod-template-hash] # otherwise an upgrade could leave both new Pods on one Node
           labelSelector:
             matchLabels: {app.kubernetes.io/name: siaga, app.kubernetes.io/component: operator}
       containers:

@@ -1,4 +1,4 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: siaga-system
-resources: [namespace.yaml, deployment.yaml, service.yaml, disruption-budget.yaml, network-policy.yaml]
+resources: [namespace.yaml, priority-class.yaml, deployment.yaml, service.yaml, disruption-budget.yaml, network-policy.yaml]

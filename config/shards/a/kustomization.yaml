@@ -10,6 +10,7 @@ labels:
   - pairs: {app.kubernetes.io/name: siaga, app.kubernetes.io/part-of: siaga}
 patches:
   - patch: '{$patch: delete, apiVersion: v1, kind: Namespace, metadata: {name: siaga-system}}'
+  - patch: '{$patch: delete, apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: siaga}}'
   - target: {kind: Deployment}
     patch: |
       - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: SIAGA_SHARD, value: a}}

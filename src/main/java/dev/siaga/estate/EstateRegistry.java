@@ -37,6 +37,7 @@ public class EstateRegistry {
     private final City self;
     private final OperatorClock clock;
     private final Map<EstateKey, EstateRuntime> estates = new ConcurrentHashMap<>();
+    private final Set<EstateKey> refused = ConcurrentHashMap.newKeySet();
     private final Set<String> retired = ConcurrentHashMap.newKeySet();
     private final Map<EstateKey, String> unusable = new ConcurrentHashMap<>();
     /** The uid of the policy that was taken up under each name. The watch may hold the next one already. */
@@ -169,6 +170,7 @@ public class EstateRegistry {
     }
 
     private void stop(EstateKey key) {
+        refused.remove(key);
         unusable.remove(key);
         estates.computeIfPresent(key, (_, estate) -> {
             estate.stop();
@@ -206,16 +208,46 @@ public class EstateRegistry {
         switch (mapped) {
             case EstateMapping.Mapped.Usable usable -> {
                 unusable.remove(key);
-                if (runs) {
+                if (runs && admits(policy)) {
+                    refused.remove(key);
                     adopt(key, policy, usable);
+                } else if (runs) {
+                    refused.add(key);
                 }
             }
             case EstateMapping.Mapped.Unusable bad -> {
+                refused.remove(key);
                 if (!bad.message().equals(unusable.put(key, bad.message()))) {
                     LOG.warnf("estate=%s unusable: %s", key, bad.message());
                 }
             }
         }
+    }
+
+    /**
+     * The limit never stops an estate that runs or was adopted. Any other needs room and the label of its namespace,
+     * whatever its annotation says: the policy's editors can write that.
+     */
+    private boolean admits(FailoverPolicy policy) {
+        return estates.containsKey(EstateKey.of(policy))
+                || Shards.isAdopted(policy)
+                || shards.isIncoming(policy)
+                || shards.isAssigned(policy) && room() > 0;
+    }
+
+    /** How many more estates this shard accepts. Adopted ones count also before this replica has started them. */
+    public long room() {
+        return shards.maxEstates()
+                - policiesOfAllShards().stream()
+                        .filter(policy -> estates.containsKey(EstateKey.of(policy))
+                                || shards.isIncoming(policy)
+                                || shards.owns(policy) && Shards.isAdopted(policy))
+                        .count();
+    }
+
+    /** Whether an estate is in this shard, and wasn't admitted to it. */
+    public boolean isRefused(EstateKey key) {
+        return refused.contains(key);
     }
 
     /** An estate that becomes unusable by a later edit goes on as it last was usable: a typo must not cost a city its primacy. */

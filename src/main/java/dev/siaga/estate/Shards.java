@@ -11,7 +11,6 @@ import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -58,7 +57,7 @@ public class Shards {
         return settings.shard();
     }
 
-    public OptionalInt maxEstates() {
+    public int maxEstates() {
         return settings.maxEstates();
     }
 
@@ -78,10 +77,14 @@ public class Shards {
 
     /** Empty for a new estate. One that was adopted without an annotation is in the default shard. */
     public static Optional<Shard> owner(FailoverPolicy policy) {
-        return annotation(policy)
-                .or(() -> Optional.ofNullable(policy.getStatus())
-                        .map(FailoverPolicyStatus::epoch)
-                        .map(_ -> Shard.DEFAULT));
+        return annotation(policy).or(() -> Optional.of(Shard.DEFAULT).filter(_ -> isAdopted(policy)));
+    }
+
+    /** By the status, which the policy's editors can't write. */
+    static boolean isAdopted(FailoverPolicy policy) {
+        return Optional.ofNullable(policy.getStatus())
+                .map(FailoverPolicyStatus::epoch)
+                .isPresent();
     }
 
     private static Optional<Shard> annotation(FailoverPolicy policy) {
@@ -90,11 +93,9 @@ public class Shards {
                 .map(Shard::new);
     }
 
-    /** Whether the estate is in this shard. The default shard needs no annotation for that, unless it has a limit. */
+    /** Whether the estate is in this shard. The default shard needs no annotation for that. */
     public boolean owns(FailoverPolicy policy) {
-        return owner(policy)
-                .map(own()::equals)
-                .orElseGet(() -> own().isDefault() && maxEstates().isEmpty() && isAssigned(policy));
+        return owner(policy).map(own()::equals).orElseGet(() -> own().isDefault() && isAssigned(policy));
     }
 
     /**

@@ -6,10 +6,14 @@ import java.util.OptionalInt;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Which shard this operator belongs to, and how many estates it accepts. */
-public record ShardSettings(Shard shard, OptionalInt maxEstates) {
+public record ShardSettings(Shard shard, int maxEstates) {
+    /** The default memory of the operator's Pod is enough for so many. */
+    private static final int DEFAULT_MAX_ESTATES = 100;
+
     public ShardSettings {
-        if (maxEstates.orElse(1) < 1) {
-            throw new IllegalArgumentException("siaga.max-estates must be 1 or more: leave it out for no limit");
+        if (maxEstates < 1) {
+            throw new IllegalArgumentException(
+                    "siaga.max-estates must be 1 or more: leave it out for " + DEFAULT_MAX_ESTATES);
         }
     }
 
@@ -19,8 +23,9 @@ public record ShardSettings(Shard shard, OptionalInt maxEstates) {
         @Singleton
         ShardSettings settings(
                 @ConfigProperty(name = "siaga.shard", defaultValue = "default") String shard,
-                @ConfigProperty(name = "siaga.max-estates") OptionalInt maxEstates) {
-            return new ShardSettings(Shard.configured(shard), maxEstates);
+                @ConfigProperty(name = "siaga.max-estates", defaultValue = "100") OptionalInt maxEstates) {
+            // A variable that is set, but empty, hides the default.
+            return new ShardSettings(Shard.configured(shard), maxEstates.orElse(DEFAULT_MAX_ESTATES));
         }
 
         @Produces

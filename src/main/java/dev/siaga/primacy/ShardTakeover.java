@@ -7,6 +7,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.Shards;
+import dev.siaga.fence.Permits;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.Lead;
@@ -18,6 +19,7 @@ import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
@@ -30,12 +32,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
  * Brings the estates into this shard that their namespaces assign to it, up to its limit. Only the leading replica does
- * that, so that the limit is counted in one place.
+ * that. It also starts those that had to wait for room.
  */
 @Singleton
 class ShardTakeover {
@@ -53,6 +56,10 @@ class ShardTakeover {
     private final Lead lead;
     private final Refusals refusals;
     private final Announcer announcer;
+    private final Permits permits;
+    /** By uid. Only the thread of the takeover uses it. */
+    private final Set<String> withoutPermit = new HashSet<>();
+
     private volatile Set<EstateKey> overLimit = Set.of();
 
     ShardTakeover(
@@ -66,6 +73,7 @@ class ShardTakeover {
         this.estates = estates;
         this.shards = estates.shards();
         this.lead = lead;
+        this.permits = new Permits(client);
         this.refusals = refusals;
         this.announcer = announcer;
         Gauge.builder("siaga.shard.estates", () -> estates.all().size())
@@ -85,12 +93,20 @@ class ShardTakeover {
 
     /** Why this shard doesn't run an estate, if its limit is the reason. */
     Optional<String> refusal(EstateKey key) {
-        return overLimit.contains(key) ? Optional.of(limitMessage()) : Optional.empty();
+        if (overLimit.contains(key)) {
+            return Optional.of(limitMessage());
+        }
+        return shards.label(key.namespace())
+                .or(() -> Optional.of(Shard.DEFAULT))
+                .filter(wanted -> estates.isRefused(key) && !wanted.equals(shards.own()))
+                .map(wanted ->
+                        "the policy's annotation %s names the shard %s, but its namespace belongs to the shard '%s', which hasn't taken it: check that shard's Pods and its siaga.max-estates"
+                                .formatted(Shard.KEY, shards.own(), wanted));
     }
 
     private String limitMessage() {
         return "the shard %s doesn't take this estate, because it has reached siaga.max-estates (%d): raise that setting, or name another shard in the label %s of the namespace"
-                .formatted(shards.own(), shards.maxEstates().orElseThrow(), Shard.KEY);
+                .formatted(shards.own(), shards.maxEstates(), Shard.KEY);
     }
 
     private void turn() {
@@ -101,16 +117,16 @@ class ShardTakeover {
         if (!lead.held()) {
             return;
         }
-        long room = shards.maxEstates().orElse(Integer.MAX_VALUE)
-                - policies.stream()
-                        .filter(policy -> shards.owns(policy) || shards.isIncoming(policy))
-                        .count();
+        long room = estates.room();
+        withoutPermit.retainAll(
+                policies.stream().map(policy -> policy.getMetadata().getUid()).collect(Collectors.toSet()));
         Set<EstateKey> refused = new HashSet<>();
         for (FailoverPolicy policy : oldestFirst(policies.stream().filter(this::isWanted))) {
             // One that has only lost its annotation still runs here, and the limit never stops an estate.
             if (shards.isIncoming(policy)
                     || room-- > 0
-                    || estates.find(EstateKey.of(policy)).isPresent()) {
+                    || estates.find(EstateKey.of(policy)).isPresent()
+                    || hasPermit(policy)) {
                 takeOver(policy);
             } else if (refused.add(EstateKey.of(policy)) && !overLimit.contains(EstateKey.of(policy))) {
                 LOG.warnf("estate=%s %s", EstateKey.of(policy), limitMessage());
@@ -120,8 +136,30 @@ class ShardTakeover {
         overLimit = refused;
     }
 
+    /** A policy that was restored from a backup has no status, and its permit needs renewals all the same. */
+    private boolean hasPermit(FailoverPolicy policy) {
+        String uid = policy.getMetadata().getUid();
+        boolean elsewhere = Shards.owner(policy)
+                .filter(owner -> !owner.equals(shards.own()))
+                .isPresent();
+        if (elsewhere || withoutPermit.contains(uid)) {
+            return false;
+        }
+        try {
+            if (permits.stored(EstateKey.of(policy)) != null) {
+                return true;
+            }
+            withoutPermit.add(uid);
+        } catch (KubernetesClientException e) {
+            LOG.debugf(e, "estate=%s its permit can't be read now", EstateKey.of(policy));
+        }
+        return false;
+    }
+
     private boolean isWanted(FailoverPolicy policy) {
-        return shards.isAssigned(policy) && !shards.owns(policy) && !estates.isSecond(policy);
+        return shards.isAssigned(policy)
+                && (!shards.owns(policy) || estates.isRefused(EstateKey.of(policy)))
+                && !estates.isSecond(policy);
     }
 
     private static List<FailoverPolicy> oldestFirst(Stream<FailoverPolicy> policies) {

@@ -53,6 +53,9 @@ public final class BundleMain {
         for (JsonNode budget : read(CONFIG.resolve("manager/disruption-budget.yaml"))) {
             Files.writeString(manifests.resolve("siaga.poddisruptionbudget.yaml"), YAML.asYaml(budget));
         }
+        for (JsonNode priority : read(CONFIG.resolve("manager/priority-class.yaml"))) {
+            Files.writeString(manifests.resolve("siaga.priorityclass.yaml"), YAML.asYaml(priority));
+        }
         Files.writeString(metadata.resolve("annotations.yaml"), ANNOTATIONS);
         Files.copy(CONFIG.resolve("bundle/scorecard.yaml"), scorecard.resolve("config.yaml"));
         Files.writeString(bundle.resolve("bundle.Dockerfile"), dockerfile());

@@ -1,9 +1,13 @@
 package dev.siaga.estate;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
+import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.DefaultKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListMeta;
@@ -11,7 +15,10 @@ import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 @EnableKubernetesMockClient(https = false)
@@ -36,6 +43,38 @@ class EstateRegistryTest {
         await().until(() -> estates.find(GivenEstate.KEY)
                 .filter(estate -> !estate.stopped())
                 .isPresent());
+    }
+
+    /** As after an upgrade from a version without a limit. */
+    @Test
+    void over_its_limit_a_replica_starts_every_adopted_estate_and_no_other_whatever_its_annotation_says() {
+        List<FailoverPolicy> policies = new ArrayList<>();
+        List<CityCluster> cities = new ArrayList<>();
+        for (String namespace : List.of("a-new", "annotated", "first", "second")) {
+            FailoverPolicy policy = policy(namespace, "1");
+            policy.getMetadata().setNamespace(namespace);
+            policies.add(policy);
+            GivenEstate.cities().forEach(city -> {
+                city.getMetadata().setNamespace(namespace);
+                cities.add(city);
+            });
+        }
+        policies.get(1).getMetadata().setAnnotations(Map.of(Shard.KEY, "default"));
+        policies.subList(2, 4)
+                .forEach(policy -> policy.setStatus(Serialization.unmarshal("epoch: 3", FailoverPolicyStatus.class)));
+        serve("cityclusters", cities, new WatchEvent(cities.getFirst(), "BOOKMARK"));
+        serve("failoverpolicies", policies, new WatchEvent(policies.getFirst(), "BOOKMARK"));
+        var estates =
+                new EstateRegistry(client, List.of(), GivenShards.onlyDefault(1), OperatorClock.SYSTEM, "jakarta");
+
+        estates.start();
+
+        assertEquals(
+                List.of("first", "second"),
+                estates.all().stream()
+                        .map(estate -> estate.key().namespace())
+                        .sorted()
+                        .toList());
     }
 
     private static FailoverPolicy policy(String uid, String version) {

@@ -85,6 +85,15 @@ class ShardsIT {
         assertEquals(Optional.empty(), Shards.owner(policy("younger").get()));
         soon(() -> assertTrue(second.metrics().contains("siaga_shard_estates_refused{shard=\"b\"} 1")));
 
+        policy("younger")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"siaga.dev/shard\": \"b\"}}}");
+        Patience.throughout(
+                Duration.ofSeconds(4),
+                () -> assertTrue(second.metrics().contains("siaga_shard_estates{shard=\"b\"} 1")));
+        assertEquals("EstateLimitReached", reason("younger", "Ready"));
+
         policy("older").delete();
         policy("older").patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
         soon(() -> assertEquals("Assigned", reason("younger", "ShardAssigned")));
@@ -97,6 +106,14 @@ class ShardsIT {
                 () -> assertEquals(
                         Optional.of(new Shard("b")),
                         Shards.owner(policy("younger").get())));
+
+        // A policy from a backup has no status. Its permit shows that it is managed.
+        estate("restored", "b", """
+                apiVersion: coordination.k8s.io/v1
+                kind: Lease
+                metadata: {name: %s, namespace: restored, annotations: {siaga.dev/role: standby, siaga.dev/epoch: "1"}}
+                """.formatted(new EstateKey("restored", "orders").permitName()));
+        soon(() -> assertEquals("Assigned", reason("restored", "ShardAssigned")));
     }
 
     @Test
@@ -128,8 +145,9 @@ class ShardsIT {
         soon(() -> assertFalse(first.metrics().contains(open)));
     }
 
-    private static void estate(String namespace, String shard) {
+    private static void estate(String namespace, String shard, String... before) {
         namespace(namespace, shard);
+        Stream.of(before).forEach(object -> api.client().resource(object).create());
         for (String city : List.of("jakarta", "bandung", "surabaya")) {
             api.client().resource("""
                     apiVersion: siaga.dev/v1alpha1

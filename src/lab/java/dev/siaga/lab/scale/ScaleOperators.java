@@ -75,10 +75,8 @@ final class ScaleOperators implements AutoCloseable {
                 "-Dsiaga.ways=true",
                 "-Dsiaga.shard=" + shard,
                 "-Dsiaga.quorum.endpoints=" + String.join(",", SingleCity.quorumEndpoints())));
-        if (shards > 1) {
-            // Half as much again leaves room for the estates that change their shard.
-            settings.add("-Dsiaga.max-estates=" + Math.ceilDiv(estates * 3, shards * 2));
-        }
+        // Half as much again leaves room for the estates that change their shard.
+        settings.add("-Dsiaga.max-estates=" + Math.ceilDiv(estates * 3, shards * 2));
         var process = new OperatorProcess(city, logs, replica);
         process.start(options, settings);
         return process;
