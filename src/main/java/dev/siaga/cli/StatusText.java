@@ -116,7 +116,7 @@ final class StatusText {
         List<String> cells = new ArrayList<>(List.of(
                 name,
                 status.map(CityClusterStatus::role)
-                        .map(role -> role(role, estate))
+                        .map(role -> role(name, role, estate))
                         .orElse(Words.NOTHING),
                 status.map(CityClusterStatus::members).map(Words::or).orElse(Words.NOTHING),
                 status.map(StatusText::behind).orElse(Words.NOTHING),
@@ -134,13 +134,14 @@ final class StatusText {
         return cells;
     }
 
-    /** A city's last heartbeat still says Primary when its writes have stopped, or when it is dead. */
-    private static String role(String said, Optional<Availability> estate) {
-        return estate.map(Availability::writes)
-                .filter(writes -> said.equals("Primary")
-                        && writes != Availability.Writes.ACCEPTED
-                        && writes != Availability.Writes.UNMANAGED)
-                .map(writes -> writes.stopped() ? "NotWriting" : "Unknown")
+    private static String role(String city, String said, Optional<Availability> estate) {
+        return estate.filter(_ -> said.equals("Primary"))
+                .map(now -> switch (now.claimOf(city)) {
+                    case PRIMARY -> said;
+                    case OLD_PRIMARY -> "OldPrimary";
+                    case NOT_WRITING -> "NotWriting";
+                    case UNKNOWN -> "Unknown";
+                })
                 .orElse(said);
     }
 

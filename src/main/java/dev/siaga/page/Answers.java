@@ -63,6 +63,22 @@ class Answers {
                 Pages.login(guest, asked));
     }
 
+    /** The same answer, after which the browser comes with the visit's token. */
+    Response signedIn(Visit visit, Response answer) {
+        return Response.fromResponse(answer)
+                .cookie(visit.cookie(visit.tokenCookie(), visit.token().orElse("")))
+                .build();
+    }
+
+    /** A language that was asked for by name holds for all later pages. */
+    Response keepingLanguage(Visit visit, String asked, Response answer) {
+        return asked == null
+                ? answer
+                : Response.fromResponse(answer)
+                        .cookie(visit.cookie(Visit.LANGUAGE, visit.language().getLanguage()))
+                        .build();
+    }
+
     /** After a form: a reload doesn't send it again. */
     Response to(String path) {
         return Response.seeOther(URI.create(path))

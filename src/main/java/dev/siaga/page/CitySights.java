@@ -10,7 +10,6 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.ReplicationView;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Observation;
-import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.page.CitySight;
@@ -19,6 +18,8 @@ import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.Serving;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.watch.Finding;
+import dev.siaga.rules.watch.Reason;
+import dev.siaga.rules.words.Availability;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -42,20 +43,22 @@ class CitySights {
         this.estates = estates;
     }
 
-    Optional<CitySight> look(EstateRuntime estate, City city, Snapshot seen) {
+    Optional<CitySight> look(EstateRuntime estate, City city, Snapshot seen, Availability availability) {
+        Availability.Claim claim = availability.claimOf(city.name());
         boolean own = city.equals(seen.self());
         if (own) {
             return seen.observation() instanceof Observation.Observed o
                             && o.at().plus(FRESH).isAfter(seen.now())
-                    ? Optional.of(sight(estate, estate.report(seen.now()), seen, true))
+                    ? Optional.of(sight(estate, estate.report(seen.now()), seen, claim))
                     : Optional.empty();
         }
         return seen.quorum() instanceof Quorum.Reachable q
-                ? Optional.ofNullable(q.heartbeats().get(city)).map(heartbeat -> sight(estate, heartbeat, seen, false))
+                ? Optional.ofNullable(q.heartbeats().get(city)).map(heartbeat -> sight(estate, heartbeat, seen, claim))
                 : Optional.empty();
     }
 
-    private CitySight sight(EstateRuntime estate, Heartbeat b, Snapshot seen, boolean own) {
+    private CitySight sight(EstateRuntime estate, Heartbeat b, Snapshot seen, Availability.Claim claim) {
+        boolean own = b.city().equals(seen.self());
         CityFindings found =
                 own ? estate.findings() : estate.reading().findings().getOrDefault(b.city(), CityFindings.NONE);
         CityTraffic traffic = own
@@ -63,14 +66,15 @@ class CitySights {
                 : estate.reading().traffic().getOrDefault(b.city(), CityTraffic.UNKNOWN);
         ReplicationView replication = ReplicationView.of(estate, b, found.streaming());
         Optional<CityCluster> cluster = estates.cluster(estate.key(), b.city());
-        boolean holds = holds(b.city(), seen, own);
+        boolean holds = seen.quorum() instanceof Quorum.Reachable q && q.holds(b.city());
         return new CitySight(
-                role(b.role()),
+                role(b.role(), claim),
                 b.members(),
                 b.healthy(),
                 holds,
                 b.ineligibleReason().isEmpty(),
-                replication.finding().bad(),
+                replication.finding().reason() == Reason.BEYOND_RECOVERY_POINT
+                        || replication.finding().reason() == Reason.REPLAY_BEHIND,
                 found.streaming(),
                 load(cluster, traffic, found),
                 holds
@@ -86,14 +90,6 @@ class CitySights {
                 services(cluster, traffic, own),
                 weaknesses(b, found, replication),
                 ShownCosts.of(cluster, found.costs()));
-    }
-
-    /** Without the quorum a city still knows whether it may write: by its own permit. */
-    private static boolean holds(City city, Snapshot seen, boolean own) {
-        return switch (seen.quorum()) {
-            case Quorum.Reachable q -> q.holds(city);
-            case Quorum.Unreachable _ -> own && seen.permit() instanceof Permit.Primary p && !p.endedAt(seen.now());
-        };
     }
 
     static CitySight.Load load(Optional<CityCluster> cluster, CityTraffic traffic, CityFindings found) {
@@ -155,9 +151,15 @@ class CitySights {
         return finding.filter(Finding::bad).isPresent();
     }
 
-    private static CitySight.Role role(Heartbeat.Role role) {
+    private static CitySight.Role role(Heartbeat.Role role, Availability.Claim claim) {
         return switch (role) {
-            case PRIMARY -> CitySight.Role.PRIMARY;
+            case PRIMARY ->
+                switch (claim) {
+                    case PRIMARY -> CitySight.Role.PRIMARY;
+                    case OLD_PRIMARY -> CitySight.Role.FORMER;
+                    case NOT_WRITING -> CitySight.Role.NOTWRITING;
+                    case UNKNOWN -> CitySight.Role.UNKNOWN;
+                };
             case STANDBY -> CitySight.Role.STANDBY;
             case READ_ONLY -> CitySight.Role.READONLY;
             case UNKNOWN -> CitySight.Role.UNKNOWN;

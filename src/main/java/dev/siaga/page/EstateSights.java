@@ -2,6 +2,7 @@ package dev.siaga.page;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
+import dev.siaga.estate.Availabilities;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateRuntime;
@@ -12,9 +13,11 @@ import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.page.Board;
 import dev.siaga.rules.page.CityLine;
 import dev.siaga.rules.page.CityMemory;
+import dev.siaga.rules.page.CourseLeg;
 import dev.siaga.rules.page.CourseMemory;
 import dev.siaga.rules.page.EstateLine;
 import dev.siaga.rules.page.EstateLine.Primary;
+import dev.siaga.rules.words.Availability;
 import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SiagaLevel;
 import jakarta.inject.Singleton;
@@ -23,6 +26,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -74,6 +78,7 @@ class EstateSights {
         EstateKey key = estate.key();
         boolean silent = seen.quorum() instanceof Quorum.Unreachable;
         CourseMemory course = follow(key, seen.quorum(), now);
+        Availability availability = Availabilities.of(estate, seen);
         return new EstateLine(
                 key.namespace(),
                 key.policy(),
@@ -86,14 +91,14 @@ class EstateSights {
                 estates.unusable(key),
                 doing(policy),
                 estate.estate().cities().stream()
-                        .map(city -> city(estate, city, seen, silent, now))
+                        .map(city -> city(estate, city, seen, availability, now))
                         .toList(),
                 watches.budgets(key.namespace()),
                 watches.incidents(key.namespace()),
-                estate.reading().moves().stream()
-                        .map(move -> Lines.move(move, course.of(move.epoch())))
-                        .toList(),
-                Optional.ofNullable(policy.getSpec().witness()));
+                Lines.moves(policy, course::of),
+                Optional.ofNullable(policy.getSpec().witness()),
+                availability,
+                Lines.elsewhere(policy, estate.self().name(), !silent));
     }
 
     /** A city may be chosen between two looks of the page: this one costs little, and nothing is drawn. */
@@ -115,9 +120,19 @@ class EstateSights {
         return course;
     }
 
-    private CityLine city(EstateRuntime estate, City city, Snapshot seen, boolean silent, Instant now) {
+    private CityLine city(EstateRuntime estate, City city, Snapshot seen, Availability availability, Instant now) {
+        boolean silent = seen.quorum() instanceof Quorum.Unreachable;
+        // A dead city's last heartbeat stays at the quorum until its lease expires.
+        boolean outlived = availability.writes() == Availability.Writes.PRIMARY_SILENT
+                && seen.quorum() instanceof Quorum.Reachable q
+                && q.holds(city);
         return memories.computeIfAbsent(new Seen(estate.key(), city), _ -> new CityMemory())
-                .line(city.name(), city.equals(estate.self()), silent, cities.look(estate, city, seen), now);
+                .line(
+                        city.name(),
+                        city.equals(estate.self()),
+                        silent,
+                        outlived ? Optional.empty() : cities.look(estate, city, seen, availability),
+                        now);
     }
 
     /** As its status says: this replica has just begun, or could never work with the policy. */
@@ -130,13 +145,15 @@ class EstateSights {
                 status.map(FailoverPolicyStatus::levelReasons).orElse(List.of()),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(estates.unusable(key).orElse("the operator has just started and is reading the policy")),
+                estates.unusable(key),
                 doing(policy),
                 List.of(),
                 watches.budgets(key.namespace()),
                 watches.incidents(key.namespace()),
-                List.of(),
-                Optional.ofNullable(policy.getSpec().witness()));
+                Lines.moves(policy, _ -> CourseLeg.Marks.NONE),
+                Optional.ofNullable(policy.getSpec().witness()),
+                Availability.UNKNOWN,
+                Lines.elsewhere(policy, estates.self().name(), false));
     }
 
     /** While the quorum is silent the other cities may have elected another, of which nothing is heard here. */
@@ -170,10 +187,11 @@ class EstateSights {
     }
 
     /** What its operator decided last, in the decision's own words. */
-    static Optional<String> doing(FailoverPolicy policy) {
+    static Optional<EstateLine.Decision> doing(FailoverPolicy policy) {
         return Optional.ofNullable(policy.getStatus())
                 .map(FailoverPolicyStatus::lastDecision)
-                .map(FailoverPolicyStatus.Decision::message);
+                .map(last -> new EstateLine.Decision(
+                        Objects.toString(last.reason(), ""), Objects.toString(last.message(), "")));
     }
 
     private static int level(String text) {

@@ -2,6 +2,7 @@ package dev.siaga.page;
 
 import dev.siaga.rules.page.CityLine;
 import dev.siaga.rules.page.DayCost;
+import dev.siaga.rules.page.EstateLine;
 import dev.siaga.rules.page.Light;
 import dev.siaga.rules.page.Sparkline;
 import io.quarkus.qute.TemplateExtension;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
@@ -103,6 +105,17 @@ final class Formats {
         NumberFormat format = NumberFormat.getNumberInstance(language);
         format.setMaximumFractionDigits(1);
         return format.format(ratio * 100) + " %";
+    }
+
+    /** The city that accepts writes, or one of the two words. */
+    static String writer(EstateLine estate, String none, String unknown) {
+        return estate.availability()
+                .writer()
+                .orElse(estate.availability().writes().stopped() ? none : unknown);
+    }
+
+    static String names(List<String> names) {
+        return String.join(", ", names);
     }
 
     /** A class of the style sheet. */

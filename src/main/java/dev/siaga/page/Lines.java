@@ -1,13 +1,16 @@
 package dev.siaga.page;
 
+import dev.siaga.api.v1alpha1.EstateSummary;
+import dev.siaga.api.v1alpha1.FailoverPolicy;
+import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentSpec;
 import dev.siaga.api.v1alpha1.IncidentStatus;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.api.v1alpha1.ServiceSLOStatus;
+import dev.siaga.estate.ReportedLosses;
 import dev.siaga.operator.DurationText;
 import dev.siaga.operator.Freshness;
-import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.incident.Phase;
 import dev.siaga.rules.incident.ResponseTimes;
 import dev.siaga.rules.incident.Situation;
@@ -16,17 +19,20 @@ import dev.siaga.rules.page.BudgetLine;
 import dev.siaga.rules.page.CourseLeg;
 import dev.siaga.rules.page.IncidentLine;
 import dev.siaga.rules.page.MoveLine;
-import dev.siaga.rules.words.City;
+import dev.siaga.rules.page.OtherIncidents;
 import dev.siaga.rules.words.Severity;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** Resources and documents as lines of the page. */
@@ -107,19 +113,59 @@ final class Lines {
                 Freshness.of(slo)));
     }
 
-    static MoveLine move(PrimaryChange m, CourseLeg.Marks marks) {
+    /** The rows that {@code kubectl siaga history} prints. */
+    static List<MoveLine> moves(FailoverPolicy policy, LongFunction<CourseLeg.Marks> marks) {
+        return Stream.ofNullable(policy.getStatus())
+                .flatMap(status -> Stream.ofNullable(status.history()))
+                .flatMap(List::stream)
+                .flatMap(move -> instant(move.startedAt()).map(began -> move(move, began, marks)).stream())
+                .toList();
+    }
+
+    private static MoveLine move(FailoverPolicyStatus.Move m, Instant began, LongFunction<CourseLeg.Marks> marks) {
+        long epoch = Objects.requireNonNullElse(m.epoch(), 0L);
         return new MoveLine(
-                m.epoch(),
-                m.from().map(City::name),
-                m.to().name(),
-                m.reason(),
-                m.startedAt(),
-                m.completedAt(),
-                optional(m.tookSeconds().orElse(null)),
-                m.synchronous() && !m.reported(),
-                m.loss().known(),
-                m.loss().window(),
-                marks);
+                epoch,
+                Optional.ofNullable(m.from()),
+                Objects.toString(m.to(), ""),
+                Objects.toString(m.reason(), ""),
+                began,
+                instant(m.completedAt()),
+                optional(m.rtoSeconds()),
+                ReportedLosses.of(m),
+                m.divergedBytes() == null ? OptionalLong.empty() : OptionalLong.of(m.divergedBytes()),
+                marks.apply(epoch));
+    }
+
+    /** Only the leading replica reads them at the quorum, so all replicas take them from the status. */
+    static OtherIncidents elsewhere(FailoverPolicy policy, String self, boolean quorumAnswers) {
+        Optional<EstateSummary> summary =
+                Optional.ofNullable(policy.getStatus()).map(FailoverPolicyStatus::summary);
+        return new OtherIncidents(
+                summary.map(EstateSummary::incidentsElsewhere).stream()
+                        .flatMap(List::stream)
+                        .map(incident -> new OtherIncidents.Line(
+                                Objects.toString(incident.city(), ""),
+                                Objects.toString(incident.name(), ""),
+                                Objects.toString(incident.phase(), ""),
+                                Optional.ofNullable(incident.severity()),
+                                Optional.ofNullable(incident.title()),
+                                instant(incident.openedAt())))
+                        .toList(),
+                summary.filter(_ -> quorumAnswers)
+                        .map(known -> Objects.requireNonNullElse(known.incidentsUnknownIn(), List.<String>of()))
+                        .orElseGet(() -> policy.getSpec().cities().stream()
+                                .filter(city -> !city.equals(self))
+                                .toList()));
+    }
+
+    /** One estate's bad status must not take the page from all others. */
+    private static Optional<Instant> instant(String text) {
+        try {
+            return Optional.ofNullable(text).map(Instant::parse);
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
     }
 
     static OptionalDouble optional(Number value) {

@@ -33,7 +33,8 @@ class LoginResource {
     @Blocking
     @Produces(Answers.HTML)
     public Response ask(@Context HttpHeaders headers, @QueryParam("lang") String language) {
-        return answers.login(Visit.of(headers, language), Asked.FIRST);
+        Visit visit = Visit.of(headers, language);
+        return answers.keepingLanguage(visit, language, answers.login(visit, Asked.FIRST));
     }
 
     @POST
@@ -49,10 +50,7 @@ class LoginResource {
         }
         Visit shown = visit.with(Optional.ofNullable(token).map(String::strip).orElse(""));
         return switch (access.enterByToken(shown, Instant.now())) {
-            case Entry.Granted _ ->
-                Response.fromResponse(answers.to("/"))
-                        .cookie(visit.cookie(Visit.TOKEN, shown.token().orElse("")))
-                        .build();
+            case Entry.Granted _ -> answers.signedIn(shown, answers.to("/"));
             case Entry.Refused _ -> answers.login(visit, Asked.WRONG);
             case Entry.Undecided _ -> answers.login(visit, Asked.LATER);
         };
@@ -65,7 +63,7 @@ class LoginResource {
         Visit visit = Visit.of(headers, null);
         return visit.ownPage()
                 ? Response.fromResponse(answers.to("/login"))
-                        .cookie(visit.cookie(Visit.TOKEN, ""))
+                        .cookie(visit.cookie(visit.tokenCookie(), ""))
                         .build()
                 : Response.status(Response.Status.FORBIDDEN).build();
     }

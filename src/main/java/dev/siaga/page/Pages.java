@@ -11,7 +11,10 @@ import dev.siaga.rules.page.EstateLine;
 import dev.siaga.rules.page.Figure;
 import dev.siaga.rules.page.IncidentLine;
 import dev.siaga.rules.page.MoveLine;
+import dev.siaga.rules.page.OtherIncidents;
 import dev.siaga.rules.page.ServiceLine;
+import dev.siaga.rules.words.Availability;
+import dev.siaga.rules.words.ReportedLoss;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateData;
 import io.quarkus.qute.TemplateInstance;
@@ -29,6 +32,14 @@ import java.util.OptionalLong;
 @TemplateData(target = Board.class)
 @TemplateData(target = EstateLine.class)
 @TemplateData(target = EstateLine.Primary.class)
+@TemplateData(target = EstateLine.Decision.class)
+@TemplateData(target = Availability.class)
+@TemplateData(target = Availability.Writes.class)
+@TemplateData(target = OtherIncidents.class)
+@TemplateData(target = OtherIncidents.Line.class)
+@TemplateData(target = ReportedLoss.class)
+@TemplateData(target = Terms.Said.class)
+@TemplateData(target = PanicForm.class)
 @TemplateData(target = CityLine.class)
 @TemplateData(target = CityLine.Figures.class)
 @TemplateData(target = CityPicture.class)
@@ -72,12 +83,17 @@ final class Pages {
         UNSURE
     }
 
-    /** What became of a declaration. */
+    /** Why the form for an incident is shown. */
     enum Outcome {
         ASKED,
         /** The same, but the API server didn't say of each namespace whether the visitor may. */
         ASKED_IN_PART,
-        DONE,
+        UNTITLED,
+        MALFORMED,
+        SIGNED_OUT,
+        WRONG_TOKEN,
+        /** The visitor has signed in again since the form was made. */
+        STALE,
         OFTEN,
         DENIED,
         UNSURE,
@@ -97,6 +113,7 @@ final class Pages {
 
     static native TemplateInstance login(Guest guest, Asked asked);
 
-    static native TemplateInstance panic(
-            Guest guest, List<String> namespaces, String chosen, String nonce, Outcome outcome, String incident);
+    static native TemplateInstance panic(Guest guest, List<String> namespaces, PanicForm form, Outcome outcome);
+
+    static native TemplateInstance declared(Guest guest, String incident);
 }

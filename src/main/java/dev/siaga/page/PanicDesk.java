@@ -1,6 +1,7 @@
 package dev.siaga.page;
 
 import dev.siaga.api.v1alpha1.Incident;
+import dev.siaga.api.v1alpha1.IncidentSpec;
 import dev.siaga.operator.Refusal;
 import dev.siaga.page.Pages.Outcome;
 import dev.siaga.rules.page.Allowance;
@@ -14,13 +15,15 @@ import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Declares incidents for people, in their name: a few for each within some minutes, for every one of them wakes somebody. A form that is sent twice
- * declares once, and counts once. One that the API server didn't take doesn't count.
+ * Declares incidents for people, in their name: a few for each within some minutes, for every one of them wakes somebody. What somebody sends twice
+ * is declared once, and counts once. One that the API server didn't take doesn't count.
  */
 @Singleton
 class PanicDesk {
@@ -29,59 +32,100 @@ class PanicDesk {
             ResourceDefinitionContext.fromResourceType(Incident.class);
     private static final int LONGEST_NAME = 100;
     private static final int LONGEST_TITLE = 200;
+    private static final int NAME_DIGITS = 12;
+    private static final Duration LATELY = Duration.ofMinutes(10);
+    private static final String LABEL = "siaga.dev/declared-at";
+    private static final String PAGE = "status-page";
 
     private final KubernetesClient client;
-    private final Allowance allowance = new Allowance(3, Duration.ofMinutes(10));
+    private final Allowance allowance = new Allowance(3, LATELY);
 
     PanicDesk(KubernetesClient client) {
         this.client = client;
     }
 
-    /** What somebody reports; all of it checked. */
-    record Report(String namespace, String title, String severity, String nonce) {
-        String name() {
-            return "panic-" + nonce;
-        }
+    /** What became of a form. */
+    sealed interface Result {
+        record Declared(String incident) implements Result {}
+
+        record Refused(Outcome why) implements Result {}
     }
 
-    Outcome declare(String user, Report report, Instant now) {
+    Result declare(String user, PanicForm form, Instant now) {
+        // A browser that goes back may send another text with the same nonce: that is another incident.
+        String name = "panic-"
+                + Token.fingerprint(String.join("\n", form.nonce(), user, form.severity(), form.title()))
+                        .substring(0, NAME_DIGITS);
+        Optional<String> earlier = earlier(user, form, name, now);
+        if (earlier.isPresent()) {
+            return new Result.Declared(earlier.get());
+        }
         if (!allowance.take(user, now)) {
-            return Outcome.OFTEN;
+            return new Result.Refused(Outcome.OFTEN);
         }
         try {
             client.genericKubernetesResources(INCIDENTS)
-                    .inNamespace(report.namespace())
-                    .resource(incident(user, report, now))
+                    .inNamespace(form.namespace())
+                    .resource(incident(user, form, name, now))
                     .create();
-            LOG.infof("user=%s declared incident=%s/%s", user, report.namespace(), report.name());
-            return Outcome.DONE;
+            LOG.infof("user=%s declared incident=%s/%s", user, form.namespace(), name);
+            return new Result.Declared(name);
         } catch (KubernetesClientException e) {
             allowance.giveBack(user, now);
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return Outcome.DONE;
+                return new Result.Declared(name);
             }
-            LOG.warnf("user=%s could not declare %s/%s: %s", user, report.namespace(), report.name(), Refusal.words(e));
-            return Outcome.FAILED;
+            LOG.warnf("user=%s could not declare %s/%s: %s", user, form.namespace(), name, Refusal.words(e));
+            return new Result.Refused(Outcome.FAILED);
         }
     }
 
+    /** The API server is asked, because another replica may have taken the earlier form. In doubt the incident is declared. */
+    private Optional<String> earlier(String user, PanicForm form, String name, Instant now) {
+        try {
+            return client
+                    .resources(Incident.class)
+                    .inNamespace(form.namespace())
+                    .withLabel(LABEL, PAGE)
+                    .list()
+                    .getItems()
+                    .stream()
+                    .filter(incident ->
+                            incident.getMetadata().getName().equals(name) || repeats(incident, user, form, now))
+                    .map(incident -> incident.getMetadata().getName())
+                    .findFirst();
+        } catch (KubernetesClientException | DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean repeats(Incident incident, String user, PanicForm form, Instant now) {
+        IncidentSpec spec = incident.getSpec();
+        return spec.declared().by().equals(end(user))
+                && spec.title().equals(Shortened.to(LONGEST_TITLE, form.title()))
+                && spec.severity().equals(form.severity())
+                && spec.mitigation() == null
+                && spec.mergedInto() == null
+                && Instant.parse(spec.declared().at()).plus(LATELY).isAfter(now);
+    }
+
     /** Only what is said: the rest is for the API server to fill in. */
-    private static GenericKubernetesResource incident(String user, Report report, Instant now) {
+    private static GenericKubernetesResource incident(String user, PanicForm form, String name, Instant now) {
         return new GenericKubernetesResourceBuilder()
                 .withApiVersion("siaga.dev/v1alpha1")
                 .withKind("Incident")
                 .withNewMetadata()
-                .withName(report.name())
-                .withNamespace(report.namespace())
-                .addToLabels("siaga.dev/declared-at", "status-page")
+                .withName(name)
+                .withNamespace(form.namespace())
+                .addToLabels(LABEL, PAGE)
                 .endMetadata()
                 .addToAdditionalProperties(
                         "spec",
                         Map.of(
                                 "title",
-                                Shortened.to(LONGEST_TITLE, report.title()),
+                                Shortened.to(LONGEST_TITLE, form.title()),
                                 "severity",
-                                report.severity(),
+                                form.severity(),
                                 "declared",
                                 Map.of(
                                         "by",

@@ -40,6 +40,18 @@ interface PanicWords {
     String done(String name);
 
     @Message
+    String untitled();
+
+    @Message
+    String malformed();
+
+    @Message
+    String signedOut();
+
+    @Message
+    String stale();
+
+    @Message
     String often();
 
     @Message

@@ -30,7 +30,9 @@ class StatusResource {
     private static final Duration LONGEST_STREAM = Duration.ofMinutes(5);
 
     private static final Duration AT_ONCE = Duration.ofMillis(1);
-    private static final Duration STILL_THERE = Duration.ofSeconds(10);
+    /** The page of a city that dies must stop naming it primary before another city can take over. */
+    private static final Duration STILL_THERE = Duration.ofSeconds(1);
+
     private static final long AGAIN_MILLIS = 1000;
 
     private final PageAccess access;
@@ -49,19 +51,14 @@ class StatusResource {
     public Response page(@Context HttpHeaders headers, @QueryParam("lang") String language) {
         Visit visit = Visit.of(headers, language);
         Instant now = Instant.now();
-        return switch (access.enter(visit, now)) {
-            case Entry.Granted visitor -> {
-                Response shown = show(visit, visitor, now, true);
-                yield language == null
-                        ? shown
-                        : Response.fromResponse(shown)
-                                .cookie(visit.cookie(
-                                        Visit.LANGUAGE, visit.language().getLanguage()))
-                                .build();
-            }
-            case Entry.Refused _ -> answers.refused(visit);
-            case Entry.Undecided _ -> answers.undecided(visit);
-        };
+        return answers.keepingLanguage(
+                visit,
+                language,
+                switch (access.enter(visit, now)) {
+                    case Entry.Granted visitor -> show(visit, visitor, now, true);
+                    case Entry.Refused _ -> answers.refused(visit);
+                    case Entry.Undecided _ -> answers.undecided(visit);
+                });
     }
 
     @GET

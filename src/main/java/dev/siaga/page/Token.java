@@ -10,6 +10,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** What is made of a token so that it needn't be kept or shown. */
 final class Token {
     private static final String MAC = "HmacSHA256";
+    private static final String FORM = "siaga-form";
 
     private Token() {}
 
@@ -24,17 +25,26 @@ final class Token {
 
     /** What a form of ours carries: only who has the token could have made it. */
     static String formKey(String token) {
+        return proof(token, FORM);
+    }
+
+    /** That this page has said something to who has the token. */
+    static String proof(String token, String said) {
         try {
             Mac mac = Mac.getInstance(MAC);
             mac.init(new SecretKeySpec(bytes(token), MAC));
-            return hex(mac.doFinal(bytes("siaga-form")));
+            return hex(mac.doFinal(bytes(said)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
     }
 
     static boolean formKeyFits(String token, String key) {
-        return key != null && MessageDigest.isEqual(bytes(formKey(token)), bytes(key));
+        return proves(token, FORM, key);
+    }
+
+    static boolean proves(String token, String said, String proof) {
+        return proof != null && !token.isEmpty() && MessageDigest.isEqual(bytes(proof(token, said)), bytes(proof));
     }
 
     private static byte[] bytes(String text) {

@@ -9,18 +9,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What one request says of who comes: in which language, with which token, and from which page.
  *
  * @param bearer the token came in the header, which no other site can set
+ * @param tokenCookie the name of the cookie for the token
  */
 record Visit(
-        Locale language, Optional<String> token, boolean bearer, boolean browser, boolean secure, boolean ownPage) {
-    static final String TOKEN = "siaga-token";
+        Locale language,
+        Optional<String> token,
+        boolean bearer,
+        boolean browser,
+        boolean secure,
+        boolean ownPage,
+        String tokenCookie) {
+    private static final String TOKEN = "siaga-token";
     static final String LANGUAGE = "siaga-language";
     static final List<Locale> LANGUAGES = List.of(Locale.ENGLISH, Locale.of("id"));
     private static final String BEARER = "Bearer ";
+    private static final Pattern PORT = Pattern.compile(":(\\d{1,5})$");
 
     static Visit of(HttpHeaders headers, String asked) {
         Map<String, Cookie> cookies = headers.getCookies();
@@ -28,18 +38,31 @@ record Visit(
         Optional<String> bearer = authorization
                 .filter(h -> h.regionMatches(true, 0, BEARER, 0, BEARER.length()))
                 .map(h -> h.substring(BEARER.length()).strip());
+        String tokenCookie = tokenCookie(headers);
         return new Visit(
                 language(headers, asked),
-                bearer.or(() -> Optional.ofNullable(cookies.get(TOKEN)).map(Cookie::getValue)),
+                bearer.or(() -> Optional.ofNullable(cookies.get(tokenCookie))
+                        .map(Cookie::getValue)
+                        .filter(value -> !value.isEmpty())),
                 bearer.isPresent(),
                 headers.getAcceptableMediaTypes().stream().anyMatch(t -> t.equals(MediaType.TEXT_HTML_TYPE)),
                 header(headers, "X-Forwarded-Proto").filter("https"::equals).isPresent(),
-                ownPage(headers));
+                ownPage(headers),
+                tokenCookie);
+    }
+
+    /** Browsers keep cookies by host alone, and people forward each city's page to another port of one host. */
+    private static String tokenCookie(HttpHeaders headers) {
+        return header(headers, HttpHeaders.HOST)
+                .map(PORT::matcher)
+                .filter(Matcher::find)
+                .map(port -> TOKEN + "-" + port.group(1))
+                .orElse(TOKEN);
     }
 
     /** The same visit, with the token that was typed in. */
     Visit with(String typed) {
-        return new Visit(language, Optional.of(typed), bearer, browser, secure, ownPage);
+        return new Visit(language, Optional.of(typed), bearer, browser, secure, ownPage, tokenCookie);
     }
 
     /** Whether a form came from a page that was made for this visitor. */

@@ -6,6 +6,7 @@ import dev.siaga.rules.page.CitySight;
 import dev.siaga.rules.page.CourseLeg;
 import dev.siaga.rules.page.Light;
 import dev.siaga.rules.page.ServiceLine;
+import dev.siaga.rules.words.Availability;
 import io.quarkus.qute.i18n.Message;
 import io.quarkus.qute.i18n.MessageBundle;
 
@@ -32,6 +33,24 @@ interface Words {
 
     @Message
     String stage(CourseLeg.Stage stage);
+
+    @Message
+    String writes(Availability.Writes writes);
+
+    @Message
+    String failover(Availability.Failover failover);
+
+    String ifLost();
+
+    String pausedIn(String cities);
+
+    String alertLevel();
+
+    String originals();
+
+    String openIn(String city);
+
+    String incidentsUnknownIn(String cities);
 
     String title();
 
@@ -184,6 +203,10 @@ interface Words {
     String noLossExpected();
 
     String lostWithin(String time);
+
+    String lostRange(String least, String most);
+
+    String givenUp();
 
     String underWay();
 

@@ -1,15 +1,16 @@
 // Keeps the page live: told of a change, it fetches the part that changes and exchanges what differs, so that focus and reading place stay.
 (() => {
   'use strict';
-  const QUIET = 25000; // two heartbeats that didn't come
+  const SILENT = 3000; // a beat comes every second, and the fastest failover takes longer than this
+  const QUIET = 25000; // after this, a request or a stream is given up
   const OLD = 8000; // a change comes every five seconds
-  const AGAIN = 5000; // between two tries to open the stream
+  const AGAIN = 2000; // between two tries to open the stream
   const link = document.getElementById('link');
   const news = document.getElementById('news');
   const sifter = document.getElementById('sift');
   const wanted = document.getElementById('wanted');
   const sifted = document.getElementById('sifted');
-  let stream, opened, heard, shown = Date.now(), fetching = false, again = false;
+  let stream, opened, heard = 0, shown = Date.now(), owed = 0, fetching = false, again = false;
 
   const view = () => document.getElementById('view');
 
@@ -19,6 +20,8 @@
     link.textContent = link.dataset[state];
     link.classList.toggle('lost', state === 'lost');
     view().classList.toggle('lost-view', state === 'lost');
+    // Another city may be primary by now.
+    if (state === 'lost') for (const claim of view().querySelectorAll('.now, .light')) claim.textContent = view().dataset.unknown;
   }
 
   function announce() {
@@ -81,6 +84,7 @@
   async function refresh() {
     if (fetching) { again = true; return; }
     fetching = true;
+    owed ||= Date.now();
     try {
       const answer = await fetch('/view?lang=' + document.documentElement.lang, { cache: 'no-store', signal: AbortSignal.timeout(QUIET) });
       if (answer.status === 401) { location.reload(); return; }
@@ -89,11 +93,13 @@
         fresh.append(...new DOMParser().parseFromString(await answer.text(), 'text/html').body.childNodes);
         localise(fresh);
         sift(fresh);
+        for (const open of view().querySelectorAll('details[open]')) fresh.querySelector('#' + CSS.escape(open.id))?.setAttribute('open', '');
         const focused = document.activeElement && document.activeElement.id;
         patch(view(), fresh);
         if (focused && document.getElementById(focused)) document.getElementById(focused).focus();
         announce();
         shown = Date.now();
+        owed = 0;
         say('live');
       }
     } catch (e) {
@@ -107,12 +113,12 @@
   function listen() {
     if (stream) stream.close();
     stream = new EventSource('/events');
-    opened = heard = Date.now();
+    opened = Date.now();
     let missed = true; // what changed while no stream was open
     stream.addEventListener('error', () => { missed = true; });
     for (const event of ['beat', 'change']) stream.addEventListener(event, () => {
       heard = Date.now();
-      if (event === 'change' || missed || heard - shown > OLD) refresh();
+      if (event === 'change' || missed || link.dataset.state === 'lost' || heard - shown > OLD) refresh();
       missed = false;
     });
   }
@@ -120,8 +126,8 @@
   // A browser never opens a stream again that was refused, as by an ingress while the operator starts. Nor does it notice a dead line.
   function watch() {
     const now = Date.now();
-    if (now - shown > QUIET) say('lost');
-    if (now - heard > QUIET || stream.readyState === EventSource.CLOSED && now - opened > AGAIN) {
+    if (now - Math.max(heard, shown) > SILENT || owed && now - owed > SILENT) say('lost');
+    if (now - Math.max(heard, opened) > QUIET || stream.readyState === EventSource.CLOSED && now - opened > AGAIN) {
       listen();
       refresh();
     }
@@ -145,5 +151,5 @@
   say('connecting');
   announce();
   listen();
-  setInterval(watch, 1000);
+  setInterval(watch, 250);
 })();

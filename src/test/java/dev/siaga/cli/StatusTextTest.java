@@ -36,7 +36,7 @@ class StatusTextTest {
 
         assertTrue(text.contains(writes.stopped() ? "primary none" : "primary unknown"), text);
         assertEquals(writes.stopped(), text.contains("nobody can write"), text);
-        assertFalse(text.contains("Primary"), text);
+        assertFalse(text.contains(" Primary"), text);
     }
 
     @Test

@@ -65,11 +65,41 @@ public final class Browser implements AutoCloseable {
     public void signIn(String token) {
         open("/login");
         type("token", token);
-        WebElement submit = awaited("main button[type=submit]");
-        submit.click();
+        submit("main button[type=submit]");
+    }
+
+    /** Presses a button that leads to another page. */
+    void submit(String selector) {
+        WebElement button = awaited(selector);
+        button.click();
         // A click may come back before the next page does. Asked in the middle of the change, Chromium has no name for
         // what is wrong with the old button.
-        patiently().ignoring(WebDriverException.class).until(ExpectedConditions.stalenessOf(submit));
+        patiently().ignoring(WebDriverException.class).until(ExpectedConditions.stalenessOf(button));
+    }
+
+    void back() {
+        driver.navigate().back();
+    }
+
+    void reload() {
+        driver.navigate().refresh();
+    }
+
+    /** Another city's page. */
+    void openAt(String address) {
+        driver.get(address);
+    }
+
+    /** What a field holds now. */
+    String value(String selector) {
+        return awaited(selector).getDomProperty("value");
+    }
+
+    /** By how much the widest table is wider than its room. */
+    long hiddenOfTables() {
+        return (Long)
+                driver.executeScript(
+                        "return Math.max(...[...document.querySelectorAll('.scroll')].map(e => e.scrollWidth - e.clientWidth))");
     }
 
     void forget() {

@@ -9,7 +9,10 @@ import dev.siaga.rules.page.CourseLeg.Marks;
 import dev.siaga.rules.page.DayCost;
 import dev.siaga.rules.page.EstateLine;
 import dev.siaga.rules.page.MoveLine;
+import dev.siaga.rules.page.OtherIncidents;
 import dev.siaga.rules.page.ServiceLine;
+import dev.siaga.rules.words.Availability;
+import dev.siaga.rules.words.ReportedLoss;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +25,53 @@ final class GivenBoard {
     static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
     private static final Instant CUT = NOON.minusSeconds(600);
 
+    static final Availability SOUND = new Availability(
+            Availability.Writes.ACCEPTED,
+            Optional.of("bandung"),
+            Availability.Failover.POSSIBLE,
+            Optional.empty(),
+            List.of());
+    static final OtherIncidents NO_OTHERS = new OtherIncidents(List.of(), List.of());
+
     private GivenBoard() {}
+
+    /** Bandung is primary, and all is Normal but for this. */
+    static Board normal(Availability availability, OtherIncidents elsewhere) {
+        EstateLine e = of(List.of("jakarta")).estates().getFirst();
+        return new Board(
+                NOON,
+                "bandung",
+                true,
+                List.of(new EstateLine(
+                        e.namespace(),
+                        e.name(),
+                        0,
+                        List.of(),
+                        e.primary(),
+                        e.quorumSilentSince(),
+                        e.unusable(),
+                        e.doing(),
+                        e.cities(),
+                        e.budgets(),
+                        e.incidents(),
+                        e.moves(),
+                        e.witness(),
+                        availability,
+                        elsewhere)));
+    }
+
+    /** The incident of a failover, which Surabaya works on. */
+    static OtherIncidents failoverInSurabaya() {
+        return new OtherIncidents(
+                List.of(new OtherIncidents.Line(
+                        "surabaya",
+                        "failover-1",
+                        "Declared",
+                        Optional.of("SEV1"),
+                        Optional.of("The primary of orders moved from jakarta to surabaya"),
+                        Optional.of(CUT))),
+                List.of());
+    }
 
     /** Bandung is primary, the first of the others streams, the second doesn't, and the rest do. */
     static Board of(List<String> others) {
@@ -38,11 +87,11 @@ final class GivenBoard {
                 "orders",
                 "orders",
                 3,
-                List.of("surabaya doesn't stream"),
+                List.of("surabaya has 1 of 2 members running"),
                 Optional.of(new EstateLine.Primary("bandung", 5, Optional.of(NOON.plusSeconds(9)), true)),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of("Holds primacy and accepts writes"),
+                Optional.of(new EstateLine.Decision("Serving", "primary under epoch 5")),
                 cities,
                 List.of(),
                 List.of(),
@@ -54,11 +103,12 @@ final class GivenBoard {
                         CUT,
                         Optional.of(CUT.plusMillis(20_100)),
                         OptionalDouble.of(20.1),
-                        false,
+                        new ReportedLoss(ReportedLoss.Kind.EXACT, 4096, 4096, 0),
                         OptionalLong.of(4096),
-                        Optional.empty(),
                         new Marks(Optional.of(CUT.plusMillis(8500)), Optional.of(CUT.plusMillis(19_000))))),
-                Optional.empty());
+                Optional.empty(),
+                SOUND,
+                NO_OTHERS);
     }
 
     static final List<DayCost> COSTS = List.of(

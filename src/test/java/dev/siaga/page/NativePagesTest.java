@@ -17,7 +17,10 @@ import dev.siaga.rules.page.EstateLine;
 import dev.siaga.rules.page.Figure;
 import dev.siaga.rules.page.IncidentLine;
 import dev.siaga.rules.page.MoveLine;
+import dev.siaga.rules.page.OtherIncidents;
 import dev.siaga.rules.page.ServiceLine;
+import dev.siaga.rules.words.Availability;
+import dev.siaga.rules.words.ReportedLoss;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -28,6 +31,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -61,8 +65,9 @@ class NativePagesTest {
     @ParameterizedTest
     @EnumSource(Outcome.class)
     void the_button(Outcome outcome) {
-        rendered(Pages.panic(GUEST, List.of("orders", "billing"), "orders", "once", outcome, "inc-1"));
-        rendered(Pages.panic(GUEST, List.of(), "", "once", outcome, "inc-1"));
+        rendered(Pages.panic(GUEST, List.of("orders", "billing"), PanicForm.blank("orders"), outcome));
+        rendered(Pages.panic(GUEST, List.of(), PanicForm.blank(""), outcome));
+        rendered(Pages.declared(GUEST, "inc-1"));
     }
 
     @ParameterizedTest
@@ -70,7 +75,7 @@ class NativePagesTest {
             value = Outcome.class,
             names = {"ASKED", "ASKED_IN_PART"})
     void the_form_says_when_namespaces_may_be_missing(Outcome outcome) {
-        String html = Pages.panic(GUEST, List.of("orders"), "", "once", outcome, "")
+        String html = Pages.panic(GUEST, List.of("orders"), PanicForm.blank(""), outcome)
                 .setLocale(Locale.ENGLISH)
                 .render();
 
@@ -92,20 +97,25 @@ class NativePagesTest {
                 Optional.of(new EstateLine.Primary("jakarta", 3, Optional.of(NOON.plusSeconds(9)), true)),
                 Optional.of(LONG_AGO),
                 Optional.of("unusable"),
-                Optional.of("waiting"),
+                Optional.of(new EstateLine.Decision("AwaitingFence", "waiting")),
                 List.of(city(true, LONG_AGO), city(true, NOON), city(false, LONG_AGO)),
                 List.of(budget(Optional.of("SEV1")), budget(Optional.empty())),
                 List.of(
                         incident(false, Duration.ofMinutes(5)),
                         incident(true, Duration.ofDays(5)),
                         incident(false, Duration.ofDays(5))),
-                List.of(
-                        move(OptionalLong.of(4096), Optional.empty()),
-                        move(OptionalLong.empty(), Optional.of(Duration.ofSeconds(10)))),
-                Optional.empty());
+                Stream.of(ReportedLoss.Kind.values()).map(NativePagesTest::move).toList(),
+                Optional.empty(),
+                new Availability(
+                        Availability.Writes.NO_PRIMARY,
+                        Optional.empty(),
+                        Availability.Failover.IMPOSSIBLE,
+                        Optional.of("Paused"),
+                        List.of("jakarta")),
+                new OtherIncidents(GivenBoard.failoverInSurabaya().lines(), List.of("medan")));
     }
 
-    private static MoveLine move(OptionalLong lost, Optional<Duration> lostWithin) {
+    private static MoveLine move(ReportedLoss.Kind kind) {
         return new MoveLine(
                 3,
                 Optional.of("bandung"),
@@ -114,9 +124,8 @@ class NativePagesTest {
                 NOON,
                 Optional.of(NOON.plusSeconds(17)),
                 OptionalDouble.of(17),
-                false,
-                lost,
-                lostWithin,
+                new ReportedLoss(kind, 0, 4096, 10),
+                OptionalLong.of(4096),
                 new CourseLeg.Marks(Optional.of(NOON.plusSeconds(8)), Optional.of(NOON.plusSeconds(16))));
     }
 
@@ -134,7 +143,9 @@ class NativePagesTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                GivenBoard.SOUND,
+                GivenBoard.NO_OTHERS);
     }
 
     private static CityLine city(boolean live, Instant measured) {

@@ -1,6 +1,7 @@
 package dev.siaga.page;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
+import dev.siaga.rules.page.EstateLine;
 import java.util.Optional;
 
 /** What the page says of a policy, for tests of other rooms. */
@@ -8,6 +9,6 @@ public final class OnThePage {
     private OnThePage() {}
 
     public static Optional<String> doing(FailoverPolicy policy) {
-        return EstateSights.doing(policy);
+        return EstateSights.doing(policy).map(EstateLine.Decision::message);
     }
 }

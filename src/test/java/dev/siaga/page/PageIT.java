@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.incident.OperatorProcess;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.lab.Strain;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -56,6 +59,10 @@ class PageIT {
             kind: ServiceAccount
             metadata: {name: stranger, namespace: orders}
             ---
+            apiVersion: v1
+            kind: ServiceAccount
+            metadata: {name: night-shift, namespace: orders}
+            ---
             apiVersion: rbac.authorization.k8s.io/v1
             kind: Role
             metadata: {name: status-readers, namespace: orders}
@@ -65,7 +72,7 @@ class PageIT {
             kind: RoleBinding
             metadata: {name: status-readers, namespace: orders}
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: status-readers}
-            subjects: [{kind: ServiceAccount, name: reader}, {kind: ServiceAccount, name: support}]
+            subjects: [{kind: ServiceAccount, name: reader}, {kind: ServiceAccount, name: support}, {kind: ServiceAccount, name: night-shift}]
             ---
             apiVersion: rbac.authorization.k8s.io/v1
             kind: Role
@@ -76,7 +83,7 @@ class PageIT {
             kind: RoleBinding
             metadata: {name: incident-declarers, namespace: orders}
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: incident-declarers}
-            subjects: [{kind: ServiceAccount, name: support}]
+            subjects: [{kind: ServiceAccount, name: support}, {kind: ServiceAccount, name: night-shift}]
             """;
 
     @TempDir
@@ -160,7 +167,7 @@ class PageIT {
                 .headers()
                 .firstValue("set-cookie")
                 .orElse("")
-                .matches("siaga-token=.*HttpOnly.*SameSite=Strict.*"));
+                .matches("siaga-token-8080=.*HttpOnly.*SameSite=Strict.*"));
     }
 
     @Test
@@ -168,9 +175,9 @@ class PageIT {
         browser.signIn(token("reader", Reviews.AUDIENCE));
         browser.await(SOON, "#link", "Live");
         browser.await(SOON, ESTATE + " .level", "Siaga 1");
-        browser.await(SOON, ESTATE + " .holder", "none");
-        assertTrue(browser.text(ESTATE + " .level").startsWith("Siaga 1"), browser.text(ESTATE));
-        assertEquals("none", browser.text(ESTATE + " .holder"));
+        browser.await(SOON, ESTATE + " .holder", "not known");
+        browser.await(SOON, ESTATE + " .failover", "It isn’t known whether a failover is possible now.");
+        browser.await(SOON, ESTATE + " .unheard", "It isn’t known which incidents are open in bandung, surabaya.");
         browser.await(SOON, "#city-orders-orders-bandung", "Nothing is known of it yet");
         browser.await(SOON, "#service-orders-orders-jakarta-api", "api: none works");
 
@@ -192,7 +199,9 @@ class PageIT {
         browser.width(1280);
         browser.open("/?lang=id");
         assertEquals("id", browser.attribute("html", "lang"));
-        browser.await(SOON, ESTATE + " .primary", "Kota utama: tidak ada");
+        browser.await(SOON, ESTATE + " .primary", "Kota utama: tidak diketahui");
+        browser.await(SOON, ESTATE + " .reasons", "mayoritas kuorum tidak menjawab");
+        browser.await(SOON, ESTATE + " .doing", "Mayoritas kuorum tidak terjangkau");
         browser.open("/");
         assertEquals("id", browser.attribute("html", "lang"), "the choice is remembered");
         browser.everybodyCanUse("status-indonesian");
@@ -245,7 +254,13 @@ class PageIT {
         browser.click("button.panic");
 
         browser.await(SOON, ".done", "is declared");
-        Incident declared = onPage().getFirst();
+        browser.reload();
+        browser.await(SOON, ".done", "is declared");
+        browser.back();
+        browser.submit("button.panic");
+        browser.await(SOON, ".done", "is declared");
+        assertEquals(1, onPage("support").size(), "neither a reload nor Back declares again");
+        Incident declared = onPage("support").getFirst();
         assertEquals(
                 "system:serviceaccount:orders:support",
                 declared.getSpec().declared().by());
@@ -260,14 +275,102 @@ class PageIT {
         assertEquals(201, panic(support, "00000000000a", Map.of()).statusCode(), "sent twice, declared once");
         assertEquals(201, panic(support, "00000000000b", Map.of()).statusCode(), "the third");
         assertEquals(429, panic(support, "00000000000e", Map.of()).statusCode());
-        assertEquals(3, onPage().size());
+        assertEquals(201, panic(support, "00000000000b", Map.of()).statusCode(), "the third, sent again");
+        assertEquals(3, onPage("support").size());
         assertEquals(
                 403, panic(token("reader", null), "00000000000c", Map.of()).statusCode(), "may not create incidents");
     }
 
     @Test
+    void a_form_that_is_refused_says_why_and_keeps_its_text() {
+        String title = "See https://shop.example/" + "checkout".repeat(20);
+        browser.signIn(token("night-shift", Reviews.AUDIENCE));
+        browser.open("/panic");
+        browser.type("title", "   ");
+        browser.click("input[value=SEV3]");
+        browser.submit("button.panic");
+        assertTrue(browser.text("[role=alert]").contains("“What is wrong” is empty"), browser.text("main"));
+
+        browser.type("title", title);
+        browser.forget();
+        browser.submit("button.panic");
+        assertTrue(browser.text("[role=alert]").contains("you are signed out"), browser.text("main"));
+        assertEquals(title, browser.value("#title"));
+        browser.everybodyCanUse("panic-signed-out");
+        browser.type("token", "nonsense");
+        browser.submit("button.panic");
+        assertEquals(title, browser.value("#title"));
+        browser.type("token", token("night-shift", Reviews.AUDIENCE));
+        browser.press(Keys.ENTER);
+
+        browser.await(SOON, ".done", "is declared");
+        Incident declared = onPage("night-shift").getFirst();
+        assertEquals(
+                "SEV3 " + title,
+                declared.getSpec().severity() + " " + declared.getSpec().title());
+
+        browser.open("/");
+        browser.await(SOON, "#incident-orders-orders-" + declared.getMetadata().getName(), "night-shift");
+        for (int width : List.of(390, 1280)) {
+            browser.width(width);
+            browser.picture("long-words-" + width);
+            assertEquals(0, browser.overflow(), "the page at " + width);
+            assertEquals(0, browser.hiddenOfTables(), "its tables at " + width);
+        }
+    }
+
+    @Test
+    void a_language_that_is_chosen_on_any_page_stays_and_wipes_no_text() {
+        browser.open("/login?lang=id");
+        browser.signIn(token("support", Reviews.AUDIENCE));
+        assertEquals("id", browser.attribute("html", "lang"));
+
+        browser.open("/panic");
+        browser.submit("button[value=en]");
+        assertEquals("Customers report that the service doesn’t work", browser.value("#title"));
+        browser.type("title", "Kasir macet");
+        browser.click("input[value=SEV1]");
+        browser.submit("button[value=id]");
+
+        assertEquals("Laporkan insiden", browser.text("h2"));
+        assertEquals("Kasir macet SEV1", browser.value("#title") + " " + browser.value("input:checked"));
+        browser.open("/");
+        assertEquals("id", browser.attribute("html", "lang"));
+    }
+
+    @Test
+    void signing_in_on_another_port_of_the_host_does_not_sign_this_page_out() throws Exception {
+        browser.signIn(token("reader", Reviews.AUDIENCE));
+
+        try (var forward = new PortForward(8080)) {
+            browser.openAt("http://127.0.0.1:%d/login".formatted(forward.port()));
+            browser.type("token", token("support", Reviews.AUDIENCE));
+            browser.submit("main button[type=submit]");
+            browser.await(SOON, ".who", "orders:support");
+        }
+
+        browser.open("/");
+        browser.await(SOON, ".who", "orders:reader");
+    }
+
+    @Test
+    void a_pause_is_shown() {
+        var policy = api.client()
+                .resources(FailoverPolicy.class)
+                .inNamespace("orders")
+                .withName("orders");
+        browser.signIn(token("reader", Reviews.AUDIENCE));
+        policy.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"paused\": true}}");
+        try {
+            browser.await(SOON, ".paused", "Paused in jakarta");
+        } finally {
+            policy.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"paused\": false}}");
+        }
+    }
+
+    @Test
     void no_other_site_declares_in_somebodys_name() throws Exception {
-        String cookie = "siaga-token=" + token("support", null);
+        String cookie = "siaga-token-8080=" + token("support", null);
 
         assertEquals(
                 403,
@@ -359,13 +462,17 @@ class PageIT {
                 .create();
     }
 
-    private static List<Incident> onPage() {
-        return api.client()
+    private static List<Incident> onPage(String account) {
+        return api
+                .client()
                 .resources(Incident.class)
                 .inNamespace("orders")
                 .withLabel("siaga.dev/declared-at", "status-page")
                 .list()
-                .getItems();
+                .getItems()
+                .stream()
+                .filter(incident -> incident.getSpec().declared().by().endsWith(":" + account))
+                .toList();
     }
 
     private static String token(String account, String audience) {
@@ -393,7 +500,7 @@ class PageIT {
     }
 
     private static String form(String nonce) {
-        return Map.of("nonce", nonce, "namespace", "orders", "title", "Nothing works", "severity", "SEV3")
+        return Map.of("nonce", nonce, "namespace", "orders", "title", "Nothing works " + nonce, "severity", "SEV3")
                 .entrySet()
                 .stream()
                 .map(e -> e.getKey() + "=" + URLEncoder.encode(e.getValue(), StandardCharsets.UTF_8))

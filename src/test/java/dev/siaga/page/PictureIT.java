@@ -1,13 +1,16 @@
 package dev.siaga.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.siaga.adapter.ClientsOnly;
 import dev.siaga.lab.Patience;
+import dev.siaga.lab.Strain;
 import dev.siaga.rules.page.Board;
+import dev.siaga.rules.words.Availability;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -18,8 +21,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -55,6 +60,9 @@ class PictureIT {
     private HttpServer server;
     private Browser browser;
     private volatile Board board;
+    private volatile Locale language = Locale.ENGLISH;
+    /** The city has lost its power: the stream stays open, and nothing comes. */
+    private volatile boolean dead;
     /** Paths at which an ingress finds no operator. */
     private final Set<String> away = ConcurrentHashMap.newKeySet();
 
@@ -100,7 +108,7 @@ class PictureIT {
         browser.await(SOON, "#seen", "as of 19:00:00 GMT+7");
 
         assertEquals("as of 12:00:00 UTC", browser.attribute("#seen time", "title"));
-        browser.await(SOON, "#move-orders-orders-5", "2026-11-20 18:50 GMT+7");
+        browser.await(SOON, "#move-orders-orders-1", "2026-11-20 18:50 GMT+7");
         browser.await(SOON, ".until", "is primary until 19:00:09 GMT+7 unless renewed");
 
         board = GivenBoard.of(List.of("surabaya", "jakarta"));
@@ -140,6 +148,62 @@ class PictureIT {
         browser.await(SOON, "#link", "Live");
     }
 
+    @Test
+    void the_page_of_a_dead_city_names_no_primary_by_the_time_another_may_take_over() {
+        board = GivenBoard.normal(GivenBoard.SOUND, GivenBoard.NO_OTHERS);
+        browser.open("/");
+        browser.await(SOON, "#link", "Live");
+        browser.await(SOON, "h2", "Good");
+        browser.await(SOON, ".failover", "A failover is possible now.");
+
+        dead = true;
+        Instant cut = Instant.now();
+        browser.await(SOON, "#link", "Connection lost");
+        Duration took = Strain.ofMachine().without(cut, Instant.now());
+
+        assertTrue(took.compareTo(Duration.ofSeconds(5)) < 0, "said after " + took);
+        assertEquals("not known", browser.text(".holder"));
+        String shown = browser.text(".estate");
+        assertFalse(shown.contains("Normal") || shown.contains("Good") || shown.contains("is possible"), shown);
+        dead = false;
+        browser.await(SOON, ".holder", "bandung");
+    }
+
+    @Test
+    void a_pause_and_another_citys_incident_are_shown_in_both_languages() {
+        var paused = new Availability(
+                Availability.Writes.ACCEPTED,
+                Optional.of("bandung"),
+                Availability.Failover.IMPOSSIBLE,
+                Optional.of("Paused"),
+                List.of("jakarta"));
+        board = GivenBoard.normal(paused, GivenBoard.NO_OTHERS);
+        browser.open("/");
+        browser.await(SOON, "h2", "Attention");
+        browser.await(SOON, ".failover", "No failover is possible now.");
+        browser.await(SOON, ".paused", "Paused in jakarta");
+
+        board = GivenBoard.normal(paused, GivenBoard.failoverInSurabaya());
+        browser.await(SOON, "h2", "Trouble");
+        browser.await(SOON, "#elsewhere-orders-orders-surabaya-failover-1", "in surabaya SEV1 Declared");
+        browser.everybodyCanUse("paused");
+
+        language = Locale.of("id");
+        browser.open("/");
+        browser.await(SOON, "#link", "Langsung");
+        browser.await(SOON, ".doing", "Keputusan terakhir: Kota ini berperan utama");
+        browser.await(SOON, "#move-orders-orders-1", "Basis data utama hilang");
+        browser.await(
+                SOON,
+                "tr[id^=elsewhere]",
+                "berpindah dari jakarta ke surabaya failover-1, di surabaya SEV1 Dilaporkan");
+        browser.everybodyCanUse("paused-indonesian");
+        browser.click(".originals summary");
+        board = GivenBoard.of(OTHERS.subList(0, 2));
+        browser.await(SOON, ".reasons", "1 dari 2 anggota di surabaya berjalan");
+        browser.await(SOON, ".originals", "surabaya has 1 of 2 members running");
+    }
+
     private void answer(HttpExchange asked) throws IOException {
         String path = asked.getRequestURI().getPath();
         boolean refused = away.contains(path);
@@ -165,11 +229,11 @@ class PictureIT {
     }
 
     private String page(boolean whole) {
-        Pages.Guest guest = new Pages.Guest("dewi", Locale.ENGLISH, "key", "1");
+        Pages.Guest guest = new Pages.Guest("dewi", language, "key", "1");
         TemplateInstance page = whole
                 ? Pages.status(board, guest, board.at(), Pages.Shown.ALLOWED)
                 : Pages.view(board, guest, board.at(), Pages.Shown.ALLOWED);
-        return page.setLocale(Locale.ENGLISH).render();
+        return page.setLocale(language).render();
     }
 
     /** Tells the browser twice a second that there is something new. */
@@ -178,8 +242,10 @@ class PictureIT {
         asked.sendResponseHeaders(200, 0);
         try (var out = asked.getResponseBody()) {
             while (!Thread.currentThread().isInterrupted()) {
-                out.write("event: change\ndata: 1\n\n".getBytes(StandardCharsets.UTF_8));
-                out.flush();
+                if (!dead) {
+                    out.write("event: change\ndata: 1\n\n".getBytes(StandardCharsets.UTF_8));
+                    out.flush();
+                }
                 Thread.sleep(500);
             }
         } catch (InterruptedException | IOException _) {

@@ -9,6 +9,7 @@ import dev.siaga.lab.SingleCity;
 import dev.siaga.page.PageAccess.Allowed;
 import dev.siaga.page.PageAccess.Entry;
 import dev.siaga.page.Pages.Outcome;
+import dev.siaga.page.PanicDesk.Result;
 import dev.siaga.page.Reviews.Review;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.Config;
@@ -124,19 +125,23 @@ class RightsIT {
     void only_incidents_that_were_declared_count_as_too_many() {
         var desk = new PanicDesk(client);
         for (int tried = 0; tried < 4; tried++) {
-            assertEquals(Outcome.FAILED, desk.declare("dewi", report("no-such-namespace", "a"), NOON));
+            assertEquals(
+                    new Result.Refused(Outcome.FAILED), desk.declare("dewi", report("no-such-namespace", "a"), NOON));
         }
-        for (String nonce : List.of("a", "a", "b", "c")) {
-            assertEquals(Outcome.DONE, desk.declare("dewi", report(OWN, nonce), NOON), nonce);
+        for (String nonce : List.of("a", "a", "b", "c", "c")) {
+            assertInstanceOf(Result.Declared.class, desk.declare("dewi", report(OWN, nonce), NOON), nonce);
         }
 
-        assertEquals(Outcome.OFTEN, desk.declare("dewi", report(OWN, "d"), NOON));
+        assertEquals(new Result.Refused(Outcome.OFTEN), desk.declare("dewi", report(OWN, "d"), NOON));
         assertEquals(3, incidents().size());
-        assertEquals("a".repeat(199) + "…", incidents().getFirst().get("spec", "title"), "no half of an emoji");
+        assertEquals(
+                "a".repeat(198) + "…",
+                incidents().getFirst().<String>get("spec", "title").substring(1),
+                "no half of an emoji");
     }
 
-    private static PanicDesk.Report report(String namespace, String nonce) {
-        return new PanicDesk.Report(namespace, "a".repeat(199) + "🔥", "SEV2", nonce);
+    private static PanicForm report(String namespace, String nonce) {
+        return new PanicForm(namespace, nonce + "a".repeat(198) + "🔥", "SEV2", nonce);
     }
 
     private static List<GenericKubernetesResource> incidents() {

@@ -10,9 +10,10 @@ import dev.siaga.rules.page.Board;
 import dev.siaga.rules.page.CourseLeg;
 import dev.siaga.rules.page.EstateLine;
 import dev.siaga.rules.page.MoveLine;
+import dev.siaga.rules.words.Availability;
+import dev.siaga.rules.words.ReportedLoss;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -37,9 +38,8 @@ class ViewTest {
                 NOON,
                 Optional.of(NOON.plusSeconds(17)),
                 OptionalDouble.of(17.2),
-                false,
+                new ReportedLoss(ReportedLoss.Kind.EXACT, 4096, 4096, 0),
                 OptionalLong.of(4096),
-                Optional.empty(),
                 new CourseLeg.Marks(Optional.of(NOON.plusSeconds(8)), Optional.of(NOON.plusSeconds(16)))));
 
         assertTrue(html.contains(">17.2 s<") && html.contains(">4.0 KiB<"), html);
@@ -58,9 +58,8 @@ class ViewTest {
                 NOON,
                 Optional.of(NOON.plusSeconds(4)),
                 OptionalDouble.of(4.1),
-                true,
+                new ReportedLoss(ReportedLoss.Kind.NONE_EXPECTED, 0, 0, 0),
                 OptionalLong.empty(),
-                Optional.of(Duration.ofSeconds(27)),
                 CourseLeg.Marks.NONE));
 
         assertTrue(html.contains(">unknown, none expected<"), html);
@@ -81,12 +80,14 @@ class ViewTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Availability.UNKNOWN,
+                GivenBoard.NO_OTHERS);
 
         String html = rendered(new Board(NOON, "jakarta", true, List.of(unseen)));
 
-        assertTrue(html.contains("class=\"level\"><strong>not known<"), html);
-        assertTrue(html.contains("class=\"holder\">not known<"), html);
+        assertTrue(html.contains("Alert level: <strong class=\"now\">not known<"), html);
+        assertTrue(html.contains("class=\"holder now\">not known<"), html);
     }
 
     @Test
@@ -99,9 +100,8 @@ class ViewTest {
                 NOON,
                 Optional.empty(),
                 OptionalDouble.empty(),
-                false,
+                new ReportedLoss(ReportedLoss.Kind.UNKNOWN, 0, 0, 0),
                 OptionalLong.empty(),
-                Optional.empty(),
                 CourseLeg.Marks.NONE));
 
         assertTrue(html.contains("– → bandung"), html);
@@ -130,6 +130,40 @@ class ViewTest {
     }
 
     @Test
+    void a_loss_that_is_only_bounded_is_shown_as_a_range() {
+        String html = rendered(new MoveLine(
+                5,
+                Optional.of("jakarta"),
+                "bandung",
+                "HolderLost",
+                NOON,
+                Optional.of(NOON),
+                OptionalDouble.of(1),
+                new ReportedLoss(ReportedLoss.Kind.RANGE, 0, 11_850_000, 0),
+                OptionalLong.of(2048),
+                CourseLeg.Marks.NONE));
+
+        assertTrue(html.contains(">0 B to 11.3 MiB<") && html.contains("\"Given up\">2.0 KiB<"), html);
+        assertTrue(html.contains(">The primary was lost<"), html);
+    }
+
+    @Test
+    void a_switchover_is_neither_good_nor_normal() {
+        String html = rendered(GivenBoard.normal(
+                new Availability(
+                        Availability.Writes.SWITCHING,
+                        Optional.empty(),
+                        Availability.Failover.POSSIBLE,
+                        Optional.empty(),
+                        List.of()),
+                GivenBoard.NO_OTHERS));
+
+        assertTrue(html.contains("orders: Attention. Primary: none."), html);
+        assertTrue(html.contains("Nobody can write: a switchover is under way."), html);
+        assertFalse(html.contains("Normal"), html);
+    }
+
+    @Test
     void a_name_never_becomes_markup() {
         String html = rendered(GivenBoard.of(List.of("<b>jakarta</b>", "\"><script>")));
 
@@ -150,7 +184,9 @@ class ViewTest {
                 List.of(),
                 List.of(),
                 List.of(move),
-                Optional.empty());
+                Optional.empty(),
+                GivenBoard.SOUND,
+                GivenBoard.NO_OTHERS);
         return rendered(new Board(NOON, "jakarta", true, List.of(estate)));
     }
 

@@ -44,6 +44,8 @@ public record Board(Instant at, String city, boolean settled, List<EstateLine> e
                 e.primary().map(EstateLine.Primary::city),
                 e.quorumSilentSince().isPresent(),
                 e.doing(),
+                e.availability(),
+                e.elsewhere(),
                 e.cities().stream()
                         .map(c -> List.of(
                                 c.name(),

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * One city. Red when it isn't heard of, when no member of its database works, when it holds primacy and accepts no writes, or when one of its
- * services serves nobody. Orange when it works but is weaker than it should be: a member is missing, its fence can't be relied on, it doesn't stand by,
+ * services serves nobody. Orange when it works but is weaker than it should be: a member is missing, its fence can't be relied on, it doesn't stand by or stream,
  * its data is older than the recovery point allows, it has more requests than its line or is slow, a service runs on its backup or
  * elsewhere, its operator names another weakness, or what is known of it is old. Green otherwise.
  *
@@ -29,6 +29,11 @@ public record CityLine(
     public record Figures(Figure lagBytes, Figure lagSeconds, Figure requests, Figure p50, Figure p95, Figure p99) {
         static final Figures UNKNOWN = new Figures(
                 Figure.UNKNOWN, Figure.UNKNOWN, Figure.UNKNOWN, Figure.UNKNOWN, Figure.UNKNOWN, Figure.UNKNOWN);
+    }
+
+    /** A silent city's last role is not shown: another city may have it by now. */
+    public CitySight.Role role() {
+        return live ? sight.role() : CitySight.Role.UNKNOWN;
     }
 
     public List<ServiceLine> services() {
@@ -64,6 +69,7 @@ public record CityLine(
             all.add(Because.NOTSTANDINGBY);
         }
         Stream.of(
+                        weak(streamBroken(), Because.NOSTREAM),
                         weak(sight.behind(), Because.BEHIND),
                         weak(sight.load().overloaded(), Because.OVERLOADED),
                         weak(sight.load().slow(), Because.SLOW),
@@ -80,6 +86,13 @@ public record CityLine(
 
     public Light light() {
         return Because.worst(because());
+    }
+
+    /** Its lag then says nothing of what it will miss. */
+    public boolean streamBroken() {
+        return role() == CitySight.Role.STANDBY
+                && !sight.holds()
+                && !sight.streaming().orElse(true);
     }
 
     private boolean any(Because why) {

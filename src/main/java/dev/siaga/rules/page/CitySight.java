@@ -31,6 +31,9 @@ public record CitySight(
     /** What its Patroni cluster runs as. */
     public enum Role {
         PRIMARY,
+        /** It last reported a primary, and no longer has the primary role. */
+        FORMER,
+        NOTWRITING,
         STANDBY,
         READONLY,
         UNKNOWN

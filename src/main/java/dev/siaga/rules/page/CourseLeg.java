@@ -22,7 +22,9 @@ public record CourseLeg(Stage stage, double seconds, double from, double width) 
         /** Until the old city had certainly stopped and another was chosen. */
         VACANT,
         /** Until the new primary accepted writes. */
-        STARTING
+        STARTING,
+        /** One or two of the others: this operator didn't see when they changed. */
+        UNSEEN
     }
 
     /**
@@ -35,13 +37,16 @@ public record CourseLeg(Stage stage, double seconds, double from, double width) 
         public static final Marks NONE = new Marks(Optional.empty(), Optional.empty());
     }
 
-    /** The stages of which both ends are known. Cities have clocks of their own: what lies outside the whole is as unknown. */
+    /** The stages of which both ends are known, and the rest as one, so that they add up to the whole. Cities have clocks of their own: what lies outside the whole is as unknown. */
     static List<CourseLeg> of(Instant begun, Marks marks, Instant ended) {
         Optional<Instant> won = marks.wonAt().filter(at -> within(begun, at, ended));
         Optional<Instant> vacant = marks.vacantAt().filter(at -> within(begun, at, won.orElse(ended)));
         List<CourseLeg> known = new ArrayList<>();
         vacant.ifPresent(at -> known.add(leg(Stage.HELD, begun, at, begun, ended)));
-        vacant.ifPresent(from -> won.ifPresent(to -> known.add(leg(Stage.VACANT, from, to, begun, ended))));
+        if (vacant.isPresent() || won.isPresent()) {
+            Stage between = vacant.isPresent() && won.isPresent() ? Stage.VACANT : Stage.UNSEEN;
+            known.add(leg(between, vacant.orElse(begun), won.orElse(ended), begun, ended));
+        }
         won.ifPresent(at -> known.add(leg(Stage.STARTING, at, ended, begun, ended)));
         return List.copyOf(known);
     }

@@ -1,14 +1,17 @@
 package dev.siaga.rules.page;
 
+import dev.siaga.rules.words.Availability;
+import dev.siaga.rules.words.Availability.Writes;
 import dev.siaga.rules.words.SiagaLevel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * One estate. Red at Siaga 1 (writes have stopped or data is at risk) or with a SEV1 or SEV2 incident open; orange at Siaga 2 or 3, with any other
- * incident open, or when its manifests can't be worked with; green otherwise. A city may be red in an orange estate: then its users are served by another.
+ * One estate. Red at Siaga 1, when writes have stopped without a switchover, or with a SEV1 or SEV2 incident open in any city. Green only at Normal,
+ * while writes are accepted, a failover is possible and no incident is open. Orange otherwise. A city may be red in an orange estate: then its users are served by another.
  *
  * @param level 0 for Normal, else that of Siaga 3, 2 or 1
  * @param quorumSilentSince since when no majority of the quorum answers; what other cities told is as old
@@ -21,13 +24,18 @@ public record EstateLine(
         Optional<Primary> primary,
         Optional<Instant> quorumSilentSince,
         Optional<String> unusable,
-        Optional<String> doing,
+        Optional<Decision> doing,
         List<CityLine> cities,
         List<BudgetLine> budgets,
         List<IncidentLine> incidents,
         List<MoveLine> moves,
-        Optional<String> witness) {
+        Optional<String> witness,
+        Availability availability,
+        OtherIncidents elsewhere) {
     private static final int WRITES_STOPPED = 1;
+
+    /** What the operator decided last: the word of its reason, and its message in English. */
+    public record Decision(String reason, String message) {}
 
     /**
      * Who holds primacy.
@@ -49,22 +57,39 @@ public record EstateLine(
 
     public List<Because> because() {
         List<Because> all = new ArrayList<>();
-        if (level == WRITES_STOPPED) {
+        Writes writes = availability.writes();
+        if (level == WRITES_STOPPED || writes.stopped() && writes != Writes.SWITCHING) {
             all.add(Because.WRITESSTOPPED);
+        } else if (writes != Writes.ACCEPTED) {
+            all.add(writes == Writes.SWITCHING ? Because.SWITCHING : Because.WRITESUNKNOWN);
         }
-        if (incidents.stream().anyMatch(IncidentLine::severe)) {
-            all.add(Because.SEVEREINCIDENT);
+        Light ofIncidents = Light.worst(Stream.concat(
+                incidents.stream().map(IncidentLine::light),
+                elsewhere.lines().stream().map(OtherIncidents.Line::light)));
+        if (ofIncidents != Light.GREEN) {
+            all.add(ofIncidents == Light.RED ? Because.SEVEREINCIDENT : Because.INCIDENTOPEN);
         }
-        if (level > WRITES_STOPPED) {
-            all.add(level == SiagaLevel.SIAGA_2.number() ? Because.ATRISK : Because.DEGRADED);
+        // Siaga 3 says that writes are safe. The level lags, so it isn't repeated while they aren't accepted.
+        if (level == SiagaLevel.SIAGA_2.number() && !writes.stopped()) {
+            all.add(Because.ATRISK);
+        } else if (level == SiagaLevel.SIAGA_3.number() && writes == Writes.ACCEPTED) {
+            all.add(Because.DEGRADED);
         }
-        if (incidents.stream().anyMatch(i -> !i.severe())) {
-            all.add(Because.INCIDENTOPEN);
+        if (writes == Writes.ACCEPTED && availability.failover() != Availability.Failover.POSSIBLE) {
+            all.add(Because.NOFAILOVER);
         }
         if (unusable.isPresent()) {
             all.add(Because.UNUSABLE);
         }
+        if (all.isEmpty() && !elsewhere.unknownIn().isEmpty()) {
+            all.add(Because.INCIDENTSUNKNOWN);
+        }
         return List.copyOf(all);
+    }
+
+    /** In all cities, as far as they are known. */
+    public int openIncidents() {
+        return incidents.size() + elsewhere.lines().size();
     }
 
     public Light light() {

@@ -16,6 +16,10 @@ public record IncidentLine(
         boolean answered) {
 
     public boolean severe() {
+        return severe(severity);
+    }
+
+    static boolean severe(String severity) {
         return severity.equals("SEV1") || severity.equals("SEV2");
     }
 

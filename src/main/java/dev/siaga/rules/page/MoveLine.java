@@ -1,6 +1,6 @@
 package dev.siaga.rules.page;
 
-import java.time.Duration;
+import dev.siaga.rules.words.ReportedLoss;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +10,7 @@ import java.util.OptionalLong;
 /**
  * One change of the primary city, with what was measured of it; empty is what isn't known yet.
  *
- * @param noLossExpected whether it relied on synchronous commits, and the old primary hasn't reported yet
- * @param lostWithin while it isn't known what was lost: nothing older than what was written in the last so much time
+ * @param givenUpBytes the WAL that only the old primary had when it came back
  * @param marks when its stages changed, as far as this operator saw it
  */
 public record MoveLine(
@@ -22,9 +21,8 @@ public record MoveLine(
         Instant startedAt,
         Optional<Instant> completedAt,
         OptionalDouble outageSeconds,
-        boolean noLossExpected,
-        OptionalLong lostBytes,
-        Optional<Duration> lostWithin,
+        ReportedLoss loss,
+        OptionalLong givenUpBytes,
         CourseLeg.Marks marks) {
 
     /** How long each stage took; empty until it is over, and while no stage is known. */

@@ -17,6 +17,25 @@ public record Availability(
     public static final Availability UNKNOWN =
             new Availability(Writes.UNKNOWN, Optional.empty(), Failover.UNKNOWN, Optional.empty(), List.of());
 
+    /** What to call a city that last reported itself as primary. That report outlasts its writes, and the city itself. */
+    public Claim claimOf(String city) {
+        return switch (writes) {
+            case ACCEPTED -> writer.equals(Optional.of(city)) ? Claim.PRIMARY : Claim.OLD_PRIMARY;
+            case UNMANAGED -> Claim.PRIMARY;
+            case NO_PRIMARY -> Claim.OLD_PRIMARY;
+            case SWITCHING, PRIMARY_DOWN, COMMITS_WAIT, CLOSED -> Claim.NOT_WRITING;
+            case PRIMARY_SILENT, NO_QUORUM, UNKNOWN -> Claim.UNKNOWN;
+        };
+    }
+
+    /** How far a city's report that it is primary holds. */
+    public enum Claim {
+        PRIMARY,
+        OLD_PRIMARY,
+        NOT_WRITING,
+        UNKNOWN
+    }
+
     /** Whether the primary accepts writes, and why not. */
     public enum Writes {
         ACCEPTED("Accepted"),

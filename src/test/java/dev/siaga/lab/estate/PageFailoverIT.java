@@ -1,9 +1,10 @@
 package dev.siaga.lab.estate;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.api.v1alpha1.EstateSummary;
+import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Strain;
 import dev.siaga.page.Browser;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,10 +58,11 @@ class PageFailoverIT extends FaultScenario {
             browser.await(SOON, "#link", "Live");
             browser.await(SOON, ".holder", old().name());
             browser.await(SOON, lost, "Good");
+            browser.await(SOON, ".failover", "A failover is possible now.");
             browser.picture("failover-before");
 
             lab().cutOff(old().name());
-            CompletableFuture<Instant> known = CompletableFuture.supplyAsync(() -> holderKnown(survivor));
+            CompletableFuture<Instant> known = CompletableFuture.supplyAsync(() -> writerKnown(client));
             browser.await(SOON, lost, "Sends no heartbeat");
             browser.picture("failover-during");
             String primary = known.thenApply(
@@ -73,22 +76,31 @@ class PageFailoverIT extends FaultScenario {
                     .tell("page-shows-failover from=%s to=%s millis=%d".formatted(old(), primary, took.toMillis()));
             assertTrue(took.compareTo(TWO_SECONDS) < 0, "shown after " + took);
             browser.await(SOON, "#estate-orders-orders", old() + " → " + primary);
+            browser.await(SOON, lost + " .role", "Unknown");
+            browser.await(SOON, ".failover", "No failover is possible now.");
+            browser.await(SOON, "#estate-orders-orders", "The primary of orders moved from " + old());
             browser.everybodyCanUse("failover-after");
             browser.nothingLeavesTheCluster();
             lab().healAll();
             running().settle();
             browser.await(SOON, lost, "Standby");
-            assertEquals(primary, browser.text(".holder"));
+            browser.await(SOON, ".holder", primary);
+            browser.await(SOON, ".failover", "A failover is possible now.");
+            browser.await(SOON.multipliedBy(2), "#estate-orders-orders", "SEV2 Mitigated");
         }
     }
 
-    private Instant holderKnown(City survivor) {
+    private Instant writerKnown(KubernetesClient client) {
         await().atMost(SOON)
                 .pollInterval(Duration.ofMillis(50))
-                .until(() -> running()
-                        .policies()
-                        .holder(survivor)
-                        .filter(holder -> !holder.equals(old().name()))
+                .until(() -> Optional.ofNullable(client.resources(FailoverPolicy.class)
+                                .inNamespace("orders")
+                                .withName("orders")
+                                .get()
+                                .getStatus()
+                                .summary())
+                        .map(EstateSummary::writer)
+                        .filter(writer -> !writer.equals(old().name()))
                         .isPresent());
         return Instant.now();
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.siaga.rules.words.Availability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,7 @@ class BoardTest {
                 arguments(2, List.of(), Optional.empty(), Light.ORANGE, List.of(Because.ATRISK)),
                 arguments(1, List.of(), Optional.empty(), Light.RED, List.of(Because.WRITESSTOPPED)),
                 arguments(0, List.of("SEV3"), Optional.empty(), Light.ORANGE, List.of(Because.INCIDENTOPEN)),
+                arguments(0, List.of("SEV3", "SEV1"), Optional.empty(), Light.RED, List.of(Because.SEVEREINCIDENT)),
                 arguments(0, List.of("SEV2"), Optional.empty(), Light.RED, List.of(Because.SEVEREINCIDENT)),
                 arguments(0, List.of(), Optional.of("no such city"), Light.ORANGE, List.of(Because.UNUSABLE)));
     }
@@ -163,7 +165,14 @@ class BoardTest {
                 List.of(),
                 severities.stream().map(BoardTest::incident).toList(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                new Availability(
+                        Availability.Writes.ACCEPTED,
+                        Optional.of("jakarta"),
+                        Availability.Failover.POSSIBLE,
+                        Optional.empty(),
+                        List.of()),
+                new OtherIncidents(List.of(), List.of()));
     }
 
     private static IncidentLine incident(String severity) {

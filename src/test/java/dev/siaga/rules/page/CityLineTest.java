@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class CityLineTest {
                         List.of(Because.NOTSTANDINGBY)),
                 arguments("a member is missing", standby().members(1), List.of(Because.MEMBERSMISSING)),
                 arguments("no fence", standby().unfenceable(), List.of(Because.UNFENCEABLE)),
+                arguments("no stream", standby().streams(Optional.of(false)), List.of(Because.NOSTREAM)),
                 arguments("behind", standby().behind(), List.of(Because.BEHIND)),
                 arguments("above the line", standby().loaded(load(4600, true, false)), List.of(Because.OVERLOADED)),
                 arguments("slow", standby().loaded(load(100, false, true)), List.of(Because.SLOW)),
@@ -66,6 +68,22 @@ class CityLineTest {
 
         assertEquals(why, line.because());
         assertEquals(Because.worst(why), line.light());
+    }
+
+    @Test
+    void a_primary_city_that_falls_silent_is_no_longer_called_primary() {
+        var memory = new CityMemory();
+        memory.line(
+                "jakarta",
+                false,
+                false,
+                Optional.of(standby().runs(CitySight.Role.PRIMARY, true).sight()),
+                GivenCity.NOW);
+
+        assertEquals(
+                CitySight.Role.UNKNOWN,
+                memory.line("jakarta", false, false, Optional.empty(), GivenCity.NOW)
+                        .role());
     }
 
     @Test

@@ -32,11 +32,13 @@ class CourseLegTest {
     }
 
     @Test
-    void an_operator_that_started_in_the_middle_leaves_out_what_it_did_not_see() {
+    void an_operator_that_started_in_the_middle_says_how_much_it_did_not_see() {
         memory.vacant(at(15));
         memory.held(5, at(19), at(19.4));
 
-        assertEquals(List.of(new CourseLeg(Stage.STARTING, 1, 95, 5)), CourseLeg.of(NOW, memory.of(5), END));
+        assertEquals(
+                List.of(new CourseLeg(Stage.UNSEEN, 19, 0, 95), new CourseLeg(Stage.STARTING, 1, 95, 5)),
+                CourseLeg.of(NOW, memory.of(5), END));
         assertEquals(List.of(), CourseLeg.of(NOW, memory.of(4), END));
     }
 
@@ -52,7 +54,7 @@ class CourseLegTest {
     @Test
     void a_time_by_another_clock_that_lies_outside_of_the_move_is_left_out() {
         assertEquals(
-                List.of(new CourseLeg(Stage.HELD, 8, 0, 40)),
+                List.of(new CourseLeg(Stage.HELD, 8, 0, 40), new CourseLeg(Stage.UNSEEN, 12, 40, 60)),
                 CourseLeg.of(NOW, new Marks(Optional.of(at(8)), Optional.of(at(21))), END));
         assertEquals(List.of(), CourseLeg.of(NOW, new Marks(Optional.of(NOW), Optional.of(NOW)), NOW));
     }

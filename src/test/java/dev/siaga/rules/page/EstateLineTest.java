@@ -2,6 +2,7 @@ package dev.siaga.rules.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.rules.words.Availability;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,9 @@ class EstateLineTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Availability.UNKNOWN,
+                new OtherIncidents(List.of(), List.of()));
 
         assertEquals(id, line.id());
     }
