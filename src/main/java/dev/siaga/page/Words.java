@@ -208,7 +208,9 @@ interface Words {
 
     String givenUp();
 
-    String underWay();
+    String notEnded();
+
+    String lostAtLeast(String bytes);
 
     String panic();
 

@@ -29,11 +29,6 @@ public sealed interface Loss {
         };
     }
 
-    /** Of what is certain there is no more to say. */
-    default Optional<Duration> window() {
-        return this instanceof Unknown unknown ? unknown.within() : Optional.empty();
-    }
-
     /**
      * What may be lost with a primary that fell silent: whatever it acknowledged after its last report, until its fence closed at the latest. What it
      * had then was seen a renewal earlier.

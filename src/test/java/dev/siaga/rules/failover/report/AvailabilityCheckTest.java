@@ -7,6 +7,8 @@ import static dev.siaga.rules.failover.Given.heartbeat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.siaga.rules.failover.model.FailoverConditions;
+import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.Given;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Observation;
@@ -72,6 +74,15 @@ class AvailabilityCheckTest {
                         .heartbeat(heartbeat(SURABAYA, Heartbeat.Role.STANDBY, 100)))));
         assertEquals("Impossible DryRun", failover(of(Given.in(JAKARTA).dryRun())));
         assertEquals(Failover.IMPOSSIBLE, of(Given.in(JAKARTA).neverAdopted()).failover());
+    }
+
+    @Test
+    void no_failover_is_possible_while_a_human_would_have_to_confirm_the_fence() {
+        var broken = new FailoverConditions(Optional.of("it is paused"), Lsn.ZERO, false);
+
+        assertEquals(
+                "Impossible FenceUnconfirmed",
+                failover(of(Given.in(BANDUNG).record(Given.record(1, JAKARTA).with(broken)))));
     }
 
     @Test
