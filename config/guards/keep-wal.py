@@ -210,13 +210,13 @@ def beginning(file: Path) -> bytes:
     if file.stat().st_size <= REPORT_BYTES:
         return file.read_bytes()
     packed = io.BytesIO()
-    with gzip.open(packed, "wt") as text:
-        text.write("[")
+    with gzip.GzipFile(fileobj=packed, mode="wb") as text:
+        text.write(b"[")
         for index, transaction in enumerate(listed(file)):
             if packed.tell() > REPORT_BYTES:
                 break
-            text.write(("," if index else "") + transaction)
-        text.write("]")
+            text.write((b"," if index else b"") + transaction.encode())
+        text.write(b"]")
     return packed.getvalue()
 
 

@@ -182,6 +182,18 @@ class GuardRewindIT {
     }
 
     @Test
+    void a_list_that_is_too_long_for_a_config_map_is_cut_between_two_transactions() {
+        assertEquals(List.of("True True"), run("""
+        python3 -c 'if True:
+          import gzip, json, os, pathlib, runpy
+          file = pathlib.Path("list.gz")
+          file.write_bytes(gzip.compress(b"[\\n" + b",\\n".join(json.dumps({"xid": os.urandom(50).hex()}).encode() for _ in range(30000)) + b"\\n]"))
+          packed = runpy.run_path("keep-wal.py")["beginning"](file)
+          print(len(packed) < 900000, 1000 < len(json.loads(gzip.decompress(packed))) < 30000)'
+        """));
+    }
+
+    @Test
     void a_copy_is_removed_when_it_has_expired() {
         assertEquals(List.of("1", "0"), run("""
         forked ''; rewind >/dev/null; cp -a siaga-kept-wal copies; ls copies | wc -l
