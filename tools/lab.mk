@@ -20,11 +20,18 @@ try: jdk target/test.classpath $(TRY) ## Try manifests in one city: FILE=my.yaml
 	@tools/install >/dev/null
 	@$(IN_SANDBOX) dev.siaga.lab.tryout.TryMain $(RUN) "$$FILE"
 
+# A demo prints only its own steps. $(1): more arguments of tools/install.
+define prepare-demo
+@tools/quietly target/logs/install.log "Installing the lab's tools, which takes 5 to 20 minutes the first time" tools/install $(1)
+@tools/quietly target/logs/image-base.log "Making the base of Siaga's image" $(MAKE) image-base
+@tools/quietly target/logs/classpath.log "Fetching the Java libraries" $(MAKE) target/test.classpath
+@tools/quietly target/logs/build.log "Building Siaga" $(MVN) package -DskipTests
+endef
+
 .PHONY: demo
-demo: preflight image-base target/test.classpath ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; CITIES=2: with a witness; MAKER=zalando, percona or cloudnativepg: databases that their operators make)
+demo: preflight ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; CITIES=2: with a witness; MAKER=zalando, percona or cloudnativepg: databases that their operators make)
 	@case "$(CITIES)" in 2 | 3) ;; *) echo "CITIES must be 2 or 3 for the demo" >&2; exit 1 ;; esac
-	@tools/install $(MAKER:percona=percona-operator) >/dev/null
-	@$(MVN) -q package -DskipTests
+	$(call prepare-demo,$(MAKER:percona=percona-operator))
 	@$(IN_SANDBOX) dev.siaga.lab.estate.DemoMain $(RUN) $(if $(KEEP),keep) $(CITIES) $(MAKER)
 
 .PHONY: fault
@@ -58,15 +65,13 @@ facts-cloudnativepg: jdk target/test.classpath ## Which means stop a primary of 
 	@$(IN_SANDBOX) dev.siaga.lab.FactsMain cloudnativepg dev.siaga.lab.cloudnativepg.CloudNativePgFactsIT
 
 .PHONY: demo-incident
-demo-incident: preflight image-base target/test.classpath ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)
-	@tools/install >/dev/null
-	@$(MVN) -q package -DskipTests
+demo-incident: preflight ## Orders fail in Bandung: page, escalation, postmortem, with kubectl (KEEP=1 leaves the cities running)
+	$(call prepare-demo)
 	@$(IN_SANDBOX) dev.siaga.lab.estate.IncidentDemoMain $(RUN) $(if $(KEEP),keep)
 
 .PHONY: demo-scenarios
-demo-scenarios: preflight image-base target/test.classpath ## The six scenarios of the design, judged by writers, readers and customers in every city (KEEP=1 leaves the cities running)
-	@tools/install >/dev/null
-	@$(MVN) -q package -DskipTests
+demo-scenarios: preflight ## The six scenarios of the design, judged by writers, readers and customers in every city (KEEP=1 leaves the cities running)
+	$(call prepare-demo)
 	@$(IN_SANDBOX) dev.siaga.lab.estate.ScenariosDemoMain $(RUN) $(if $(KEEP),keep)
 
 # What is measured starts as the image does: from a cache of all that an operator loads.

@@ -59,6 +59,9 @@ record ImagePlan(String base, Path application, Map<String, String> labels, Inst
         }
         List<String> words = new ArrayList<>(List.of(
                 "java",
+                // The optimising compiler would take twice as much CPU as the operator itself, while permits wait to be
+                // renewed.
+                "-XX:TieredStopAtLevel=1",
                 END_WHEN_FULL,
                 "--sun-misc-unsafe-memory-access=allow",
                 "--enable-native-access=ALL-UNNAMED",

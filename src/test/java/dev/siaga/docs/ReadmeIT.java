@@ -34,6 +34,19 @@ class ReadmeIT {
         }
     }
 
+    @Test
+    void a_step_of_the_demo_shows_its_output_only_if_it_fails() throws Exception {
+        Path log = folder.resolve("logs/step.log");
+        try (Shell shell = Shell.open(Tools.repository(), Map.of())) {
+            String said = assertWell(shell, "tools/quietly '%s' Building echo noise".formatted(log));
+            Shell.Said failed = shell.run("tools/quietly '%s' Building sh -c 'echo why >&2; exit 3'\n".formatted(log));
+
+            assertEquals("Building (log: %s)".formatted(log), said.strip());
+            assertEquals(3, failed.code());
+            assertTrue(failed.text().contains("why\nThat has failed. The whole output is in " + log), failed.text());
+        }
+    }
+
     /** The other way through docs/install.md is NewUserIT's. */
     @Test
     void helm_installs_it_as_install_md_says() throws Exception {

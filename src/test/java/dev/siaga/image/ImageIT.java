@@ -46,6 +46,11 @@ class ImageIT {
     }
 
     @Test
+    void its_jvm_has_only_the_first_compiler() {
+        assertTrue(image.entrypoint().contains("-XX:TieredStopAtLevel=1"), image.entrypoint()::toString);
+    }
+
+    @Test
     void the_operator_is_ready_in_a_root_that_nobody_can_write_to() throws Exception {
         try (SingleCity city = city("ready")) {
             Deployed deployed = Deployed.in(city, folder.resolve("ready"));

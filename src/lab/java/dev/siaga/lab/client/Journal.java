@@ -12,9 +12,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What a writer was told, judged against what the final primary holds. */
 public record Journal(List<Attempt> attempts) {
+    /** A client that is refused for less has only connected again. */
+    private static final Duration REFUSED_FOR = Duration.ofSeconds(1);
+
+    /** A commit that takes less is only slow: all cities share one machine. */
+    private static final Duration SILENT_FOR = Duration.ofSeconds(4);
+
     public Journal {
         attempts = List.copyOf(attempts);
     }
@@ -80,6 +87,29 @@ public record Journal(List<Attempt> attempts) {
             longest = Math.max(longest, done[i] - done[i - 1]);
         }
         return micros(longest);
+    }
+
+    /** For how long in all the writer couldn't write between two instants. An outage that lasts beyond one of them counts up to it. */
+    public Duration outage(Instant from, Instant to) {
+        var marks = Stream.of(List.of(from), commits(), List.of(to))
+                .flatMap(List::stream)
+                .filter(at -> !at.isBefore(from) && !at.isAfter(to))
+                .toList();
+        var sum = Duration.ZERO;
+        for (var i = 1; i < marks.size(); i++) {
+            var gap = Duration.between(marks.get(i - 1), marks.get(i));
+            if (gap.compareTo(SILENT_FOR) > 0
+                    || gap.compareTo(REFUSED_FOR) > 0 && failed(marks.get(i - 1), marks.get(i))) {
+                sum = sum.plus(gap);
+            }
+        }
+        return sum;
+    }
+
+    private boolean failed(Instant from, Instant to) {
+        return attempts.stream()
+                .anyMatch(attempt ->
+                        attempt.outcome() != Outcome.ACCEPTED && !attempt.doneBefore(from) && attempt.doneBefore(to));
     }
 
     /** The rows that a member holds now. */

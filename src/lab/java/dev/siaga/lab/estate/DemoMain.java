@@ -9,6 +9,7 @@ import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.maker.CloudNativePg;
 import dev.siaga.lab.maker.Maker;
+import dev.siaga.rules.words.Longer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,8 +115,28 @@ public final class DemoMain {
                 .toList();
     }
 
+    /**
+     * The most that one client couldn't write, from its first commit until now, apart from the outage that the power cut
+     * began. Jakarta's client counts only until then.
+     */
+    private Duration unplannedOutage(Instant cut) {
+        var end = Instant.now();
+        var most = Duration.ZERO;
+        for (City city : running.lab().everyCity()) {
+            var journal = running.judges().journal(city);
+            var outage = journal.outage(journal.commits().getFirst(), cut);
+            if (clients.contains(city)) {
+                outage = outage.plus(
+                        journal.outage(cut.plus(journal.recoveryAfter(cut).orElseThrow()), end));
+            }
+            most = Longer.of(most, outage);
+        }
+        return most;
+    }
+
     private boolean judge(Blow fault, List<Duration> recovered, long diverged, City primary, Duration rejoin)
             throws Exception {
+        var unplanned = unplannedOutage(fault.begun());
         var ledger = Ledger.close(running);
         var told = ToldLoss.of(running.policies(), LOST);
         var dual = running.judges().probe().dualWriterMillis();
@@ -145,6 +166,12 @@ public final class DemoMain {
                         "at most %.0f, the aim is %.0f".formatted(RTO_SECONDS, AIM_SECONDS),
                         first <= RTO_SECONDS)
                 .tell("until every surviving client writes, s", "all_write_s", seconds(recovered.getLast()))
+                .expect(
+                        "no writes, apart from that failover, s",
+                        "unplanned_outage_s",
+                        unplanned.isZero() ? "0" : seconds(unplanned),
+                        "never",
+                        unplanned.isZero())
                 .tell("rows acknowledged", "acknowledged", ledger.acknowledged())
                 .expect(
                         "acknowledged rows lost",

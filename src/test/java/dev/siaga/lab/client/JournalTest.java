@@ -37,6 +37,19 @@ class JournalTest {
     }
 
     @Test
+    void an_outage_counts_as_far_as_it_lies_between_two_instants() {
+        assertEquals(Duration.ofMillis(17_185), journal.outage(Instant.EPOCH, Instant.ofEpochMilli(17_200)));
+        assertEquals(Duration.ofMillis(2_985), journal.outage(Instant.EPOCH, Instant.ofEpochMilli(3_000)));
+        assertEquals(Duration.ZERO, journal.outage(Instant.EPOCH, Instant.ofEpochMilli(20)));
+    }
+
+    @Test
+    void a_slow_commit_is_no_outage_but_a_long_silence_is() {
+        assertEquals(Duration.ZERO, journal.outage(Instant.ofEpochMilli(17_200), Instant.ofEpochMilli(20_000)));
+        assertEquals(Duration.ofSeconds(5), journal.outage(Instant.ofEpochMilli(17_200), Instant.ofEpochMilli(22_200)));
+    }
+
+    @Test
     void a_fault_that_is_not_over_has_no_recovery() {
         var early = new Journal(journal.attempts().subList(0, 4));
 
