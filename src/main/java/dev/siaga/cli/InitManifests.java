@@ -146,11 +146,19 @@ final class InitManifests {
                 primary,
                 lease,
                 "patroni: {ttl: %ds, loopWait: %ds, retryTimeout: %ds} # %s"
-                        .formatted(
-                                timing.ttl().toSeconds(),
-                                timing.loopWait().toSeconds(),
-                                timing.retryTimeout().toSeconds(),
-                                profile.isFast() ? "no city's Patroni may be slower" : "the slowest that was found"));
+                                .formatted(
+                                        timing.ttl().toSeconds(),
+                                        timing.loopWait().toSeconds(),
+                                        timing.retryTimeout().toSeconds(),
+                                        profile.isFast()
+                                                ? "no city's Patroni may be slower"
+                                                : "the slowest that was found")
+                        + (profile.isFast() ? databaseDownAfter() : ""));
+    }
+
+    private static String databaseDownAfter() {
+        return "\n  databaseDownAfter: %ds # raise it if you would rather wait for a crash recovery than fail over"
+                .formatted(FastProfile.DATABASE_DOWN_AFTER.toSeconds());
     }
 
     private static String lease(long duration, long renewEvery, long margin) {

@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.cli.doctor.Facts;
+import dev.siaga.cli.doctor.FastProfile;
 import dev.siaga.cli.doctor.Known;
+import dev.siaga.rules.failover.Given;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Duration;
@@ -195,6 +197,14 @@ class PlainPartsTest {
         assertTrue(text.contains("change-me.jakarta.example.org # CHANGE-ME"), text);
         assertTrue(text.contains("# jakarta: not asked\n"), text);
         assertFalse(text.contains("change-me.bandung"), text);
+    }
+
+    @Test
+    void the_fast_profile_gives_up_a_dead_database_after_more_than_half_its_fence_grace() {
+        Duration grace = Given.TIMING.fenceGrace(FastProfile.PATRONI);
+
+        assertTrue(fast(Maker.NONE).contains("\n  databaseDownAfter: 6s # "));
+        assertTrue(FastProfile.DATABASE_DOWN_AFTER.multipliedBy(2).compareTo(grace) > 0, grace::toString);
     }
 
     @Test

@@ -42,10 +42,6 @@ sealed interface BenchContender {
      * @param commitsWait whether commits wait for other cities
      */
     record Siaga(RunningEstate running, boolean commitsWait) implements BenchContender {
-        /** What a user sets who wants writes back soon. An election at the quorum may take as long as with the lab's times. */
-        private static final String LEASE = """
-                {"spec": {"lease": {"duration": "6s", "renewEvery": "1s", "margin": "1s"}}}""";
-
         @Override
         public String name() {
             return commitsWait ? "synchronous" : "siaga";
@@ -53,7 +49,6 @@ sealed interface BenchContender {
 
         @Override
         public void begin() {
-            running.policies().change(LEASE);
             running.commitsWait(commitsWait);
         }
 

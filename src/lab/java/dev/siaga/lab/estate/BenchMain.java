@@ -29,8 +29,6 @@ public final class BenchMain {
     private static final Duration PATIENCE = Duration.ofSeconds(150);
     /** Clients that have just been started take the processors that a move needs. */
     private static final int ROWS_BEFORE_THE_FAULT = 300;
-    /** What a user sets who wants a dead database replaced within 15 s. */
-    private static final String DATABASE_DOWN_AFTER = "6s";
 
     private record Series(BenchScenario scenario, String contender) {}
 
@@ -82,6 +80,7 @@ public final class BenchMain {
                         run, Layout.THREE.withoutQuorumUsers().withOperators(1).withKeptAddresses(), progress);
                 var stretched = StretchedEstate.deploy(running.lab(), progress)) {
             running.judges().close(); // each trial brings its own
+            progress.say("the policy is the one that kubectl siaga init writes: " + InitPolicy.apply(running.lab()));
             var asynchronous = new BenchContender.Siaga(running, false);
             var synchronous = new BenchContender.Siaga(running, true);
             var patroni = new BenchContender.Stretched(running, stretched, false);
@@ -92,7 +91,6 @@ public final class BenchMain {
                 setup.prepare(patroni);
                 load = new BenchLoad.Heavy(rate > 0 ? rate : setup.highestRate(synchronous));
             }
-            running.policies().change("{\"spec\": {\"databaseDownAfter\": \"" + DATABASE_DOWN_AFTER + "\"}}");
             var bench = new BenchMain(run, progress, scenarios, List.of(asynchronous, synchronous, patroni), load);
             bench.rounds(rounds);
             if (!pgbench) {

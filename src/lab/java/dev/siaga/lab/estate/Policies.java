@@ -104,6 +104,11 @@ public final class Policies {
                 policy(city), Map.of("cities", spec.cities(), "preferredPrimary", spec.preferredPrimary())));
     }
 
+    /** Each city's policy asks for this, and for nothing else. */
+    void replace(Object spec) {
+        lab.everyCity().forEach(city -> Specs.replace(policy(city), spec));
+    }
+
     private Resource<FailoverPolicy> policy(City city) {
         return lab.city(city.name())
                 .client()

@@ -12,5 +12,8 @@ public final class FastProfile {
     public static final Timing.LockTiming PATRONI =
             PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(2), Duration.ofSeconds(3));
 
+    /** More than half the fence grace of these timeouts, so that it still doubles after a primary that fails soon. */
+    public static final Duration DATABASE_DOWN_AFTER = Duration.ofSeconds(6);
+
     private FastProfile() {}
 }

@@ -11,8 +11,11 @@ import dev.siaga.rules.failover.model.Quorum.Holder;
 import dev.siaga.rules.failover.model.Quorum.Reachable;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.model.UnreachableMembers;
+import dev.siaga.rules.words.Longer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** What the primary city does while it sees no running primary. */
@@ -102,7 +105,26 @@ final class LocalFailure {
     }
 
     private static Duration limit(Snapshot s, Reachable q) {
-        return s.estate().databaseDownAfter(shortTerms(q));
+        Duration usual = s.estate().databaseDownAfter(shortTerms(q));
+        Timing.LockTiming lock = s.observation()
+                .settings()
+                .map(Observation.Settings::timing)
+                .orElse(s.estate().timing().lock());
+        // One loop until a replica sees that the lock has expired, and one for its promotion.
+        return awaitsLock(s) ? Longer.of(usual, lock.ttl().plus(lock.loopWait().multipliedBy(2))) : usual;
+    }
+
+    /**
+     * After the loss of the primary's Node, a replica can take over only when the leader lock has expired. Giving up
+     * sooner gains nothing, because the fence of a silent member takes longer than that.
+     * A permit that names a member lets no replica take over.
+     */
+    private static boolean awaitsLock(Snapshot s) {
+        List<Member> members = s.observation().members();
+        return s.permit() instanceof Permit.Primary permit
+                && permit.member().isEmpty()
+                && members.stream().anyMatch(Member.Silent.class::isInstance)
+                && members.stream().anyMatch(m -> m instanceof Member.Running replica && replica.canLead());
     }
 
     private static int shortTerms(Reachable q) {

@@ -1,0 +1,56 @@
+package dev.siaga.lab.estate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.siaga.cli.Plugin;
+import dev.siaga.lab.City;
+import dev.siaga.lab.Lab;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.stream.Collectors;
+
+/** The FailoverPolicy that a user gets from {@code kubectl siaga init}, so that no figure needs a setting that they lack. */
+final class InitPolicy {
+    private InitPolicy() {}
+
+    /** Replaces the policy's whole spec in every city by that of the fast profile, without its dry run. Answers the spec. */
+    static ObjectNode apply(Lab lab) throws IOException {
+        var spec = (ObjectNode) new YAMLMapper().readTree(manifests(lab)).required("spec");
+        spec.remove("dryRun");
+        new Policies(lab).replace(spec);
+        return spec;
+    }
+
+    /** The FailoverPolicy comes first. */
+    private static String manifests(Lab lab) {
+        System.setProperty(
+                "kubeconfig",
+                lab.everyCity().stream()
+                        .map(city -> lab.city(city.name()).kubeconfig().toString())
+                        .collect(Collectors.joining(File.pathSeparator)));
+        var cities = lab.everyCity().stream().map(City::name).collect(Collectors.joining(","));
+        var out = new StringWriter();
+        var err = new StringWriter();
+        try {
+            int code = Plugin.run(
+                    new PrintWriter(out, true),
+                    new PrintWriter(err, true),
+                    "init",
+                    "orders",
+                    "--city",
+                    cities,
+                    "--profile",
+                    "fast",
+                    "-n",
+                    Estate.NAMESPACE);
+            if (code != 0) {
+                throw new IllegalStateException("kubectl siaga init has failed: " + err);
+            }
+            return out.toString();
+        } finally {
+            System.clearProperty("kubeconfig");
+        }
+    }
+}
