@@ -158,12 +158,13 @@ test-unit: jdk ## The tests that need no processes
 	$(MVN) test
 
 # $(1): options of Maven; $(2): variables of what judges the rights; $(3): more tools that these tests need. All are installed first, since the tests' sandbox has no network.
+# The line with + comes last: make -n would also run the lines after it.
 define run-tests
 @tools/install packaging conftest cert-manager percona zalando$(3) >/dev/null
 @rm -rf target/audit
 $(MVN) spotless:check verify -Dsbom -DskipITs=false$(1)
-+@$(MAKE) --no-print-directory check-files rights$(2)
 @$(JAVA_OF_HISTORIES) dev.siaga.simulation.SimulateMain 3900 100 3 2
++@$(MAKE) --no-print-directory check-files rights$(2)
 endef
 
 .PHONY: test
