@@ -692,11 +692,13 @@ spec:
                   \ with every change of primary."
                 type: "integer"
               history:
-                description: "The last ten changes of primary, newest first."
+                description: "The last ten changes of epoch, and ten outages that\
+                  \ began no epoch, newest first."
                 items:
                   properties:
                     completedAt:
-                      description: "When the new primary accepted writes (RFC 3339)."
+                      description: "When clients could commit again (RFC 3339); absent\
+                        \ while they can't, and if the next epoch came first."
                       type: "string"
                     divergedBytes:
                       description: "Bytes of WAL that only the old primary had when\
@@ -711,7 +713,7 @@ spec:
                         \ by the old primary's clock (RFC 3339)."
                       type: "string"
                     epoch:
-                      description: "The epoch that began."
+                      description: "The epoch that began, or in which the outage happened."
                       type: "integer"
                     from:
                       description: "The previous primary city."
@@ -722,8 +724,8 @@ spec:
                       type: "string"
                     lostBytes:
                       description: "Bytes of WAL that only the old primary had. Absent\
-                        \ as long as that isn't certain: after a failover until the\
-                        \ old primary is back and has counted them."
+                        \ as long as that isn't certain: after a failover, also inside\
+                        \ a city, until the old primary itself is measured."
                       type: "integer"
                     lostBytesAtLeast:
                       description: "While lostBytes is absent: bytes of WAL that the\
@@ -746,27 +748,30 @@ spec:
                         \ lists them."
                       type: "integer"
                     reason:
-                      description: "Why."
+                      description: "Why. An epoch begins with Adopted, SwitchedOver,\
+                        \ HolderLost, HolderSealed or QuorumWiped. An outage inside\
+                        \ an epoch is LocalFailover, PrimaryDown, Switching, SwitchoverCalledOff,\
+                        \ CommitsWaited, WritesClosed or PrimarySilent."
                       type: "string"
                     rtoSeconds:
-                      description: "Seconds from startedAt to the first observation\
-                        \ of the new primary: the outage that users felt, to a second\
-                        \ or two."
+                      description: "Seconds from startedAt to completedAt: the outage\
+                        \ that clients saw, to a second or two. Absent for an adoption,\
+                        \ and if it isn't known."
                       type: "number"
                     startedAt:
-                      description: "When the old primary's city sent its last heartbeat\
-                        \ or, if it released the primary role itself, was last seen\
-                        \ with a primary (RFC 3339)."
+                      description: "When writes stopped or, if no operator saw that,\
+                        \ when the old primary's city sent its last heartbeat (RFC\
+                        \ 3339)."
                       type: "string"
                     to:
-                      description: "The city that took over."
+                      description: "The city that took over, or went on."
                       type: "string"
                     traceID:
                       description: "The OpenTelemetry trace of this change of primary,\
                         \ where this city's operator sends traces."
                       type: "string"
                   type: "object"
-                maxItems: 10
+                maxItems: 20
                 type: "array"
               holder:
                 description: "The city that has the primary role, as this city sees\

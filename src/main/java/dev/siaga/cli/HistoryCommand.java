@@ -3,6 +3,7 @@ package dev.siaga.cli;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.ReportedLosses;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.words.ReportedLoss;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "history",
-        description = "Show the last failovers and switchovers, with their cause, their outage and their data loss.")
+        description =
+                "Show the last failovers, switchovers and other outages, with their cause, their length and their data loss.")
 final class HistoryCommand extends EstateCommand implements Runnable {
     @Override
     public void run() {
@@ -28,11 +30,22 @@ final class HistoryCommand extends EstateCommand implements Runnable {
                         Words.or(move.to()),
                         Words.or(move.reason()),
                         Words.or(move.startedAt()),
-                        move.rtoSeconds() == null ? Words.NOTHING : "%.1fs".formatted(move.rtoSeconds()),
+                        outage(move),
                         lost(move),
                         move.divergedBytes() == null ? Words.NOTHING : Words.bytes(move.divergedBytes())));
         List<String> lines = table.lines();
         return lines.isEmpty() ? List.of("the primary has never moved") : lines;
+    }
+
+    /** An adoption stops no writes. A row that has no end lasts, or goes on in the next one. */
+    private static String outage(FailoverPolicyStatus.Move move) {
+        if (move.rtoSeconds() != null) {
+            return "%.1fs".formatted(move.rtoSeconds());
+        }
+        if (Reason.ADOPTED.word().equals(move.reason())) {
+            return Words.NOTHING;
+        }
+        return move.completedAt() == null ? "not ended" : "unknown";
     }
 
     static String lost(FailoverPolicyStatus.Move move) {
@@ -42,7 +55,8 @@ final class HistoryCommand extends EstateCommand implements Runnable {
             case RECENT -> "unknown, the last %.0fs at most".formatted(loss.seconds());
             case RANGE -> "%s to %s".formatted(Words.bytes(loss.bytesAtLeast()), Words.bytes(loss.bytesAtMost()));
             case NONE_EXPECTED -> "unknown, none expected";
-            case UNKNOWN -> "unknown";
+            case UNKNOWN ->
+                loss.bytesAtLeast() > 0 ? "unknown, at least " + Words.bytes(loss.bytesAtLeast()) : "unknown";
         };
     }
 }

@@ -3,7 +3,6 @@ package dev.siaga.cli;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.KeptCopy;
-import dev.siaga.rules.failover.model.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -33,11 +32,18 @@ final class LostCommand extends EstateCommand implements Runnable {
         List<FailoverPolicyStatus> statuses = Connection.results(answers).stream()
                 .flatMap(policy -> Stream.ofNullable(policy.getStatus()))
                 .toList();
-        Optional<FailoverPolicyStatus.Move> move = statuses.stream()
+        List<FailoverPolicyStatus.Move> rows = statuses.stream()
                 .flatMap(status -> Stream.ofNullable(status.history()))
                 .flatMap(List::stream)
-                .filter(one -> epoch.map(one.epoch()::equals).orElseGet(() -> failover(one)))
-                .max(Comparator.comparing(FailoverPolicyStatus.Move::epoch));
+                .toList();
+        Optional<FailoverPolicyStatus.Move> move =
+                epoch.map(number -> LostRow.ofEpoch(rows, number)).orElseGet(() -> LostRow.last(rows));
+        if (epoch.isEmpty()
+                && move.filter(chosen -> LostRow.followedByLocalFailover(rows, chosen))
+                        .isPresent()) {
+            output().warn("a later LocalFailover in kubectl siaga history may have lost transactions too");
+        }
+        Optional<Long> reported = move.map(FailoverPolicyStatus.Move::lostTransactions);
         Optional<Long> wanted = epoch.or(() -> move.map(FailoverPolicyStatus.Move::epoch));
         List<KeptCopy> copies = statuses.stream()
                 .flatMap(status -> Stream.ofNullable(status.copies()))
@@ -47,6 +53,9 @@ final class LostCommand extends EstateCommand implements Runnable {
                 .toList();
         Optional<KeptCopy> best = copies.stream()
                 .max(Comparator.comparing((KeptCopy copy) -> copy.report() != null)
+                        // An epoch can have several failovers, each with its copies.
+                        .thenComparing(copy -> reported.filter(all -> all.equals(copy.transactions()))
+                                .isPresent())
                         .thenComparing(copy -> Objects.requireNonNullElse(copy.transactions(), -1L)));
         if (best.isEmpty()) {
             Connection.requireAll(answers);
@@ -70,7 +79,10 @@ final class LostCommand extends EstateCommand implements Runnable {
 
     /** A standby's copy may have only a part. The history has a number only if the old primary's city vouches for it. */
     private static boolean hasAll(KeptCopy best, List<KeptCopy> copies, FailoverPolicyStatus.Move move) {
-        return best.transactions() != null
+        boolean oldPrimaryMeasured =
+                move.lostBytes() != null || move.lostBytesAtMost() != null && move.lostSecondsAtMost() == null;
+        return oldPrimaryMeasured
+                && best.transactions() != null
                 && best.transactions().equals(move.lostTransactions())
                 && copies.stream().allMatch(copy -> copy.transactions() != null);
     }
@@ -82,12 +94,6 @@ final class LostCommand extends EstateCommand implements Runnable {
                 .map(_ -> LostTransactions.read(cluster, copy, whole));
     }
 
-    private static boolean failover(FailoverPolicyStatus.Move move) {
-        return move.from() != null
-                && !move.from().equals(move.to())
-                && !Reason.SWITCHED_OVER.word().equals(move.reason());
-    }
-
     /** Only a measured loss of zero bytes is a result. Whatever is unknown is an error, so that no script takes it for an empty list. */
     private void nothingKept(Optional<FailoverPolicyStatus.Move> known) {
         FailoverPolicyStatus.Move move = known.orElseThrow(() -> new Problem(
@@ -95,7 +101,7 @@ final class LostCommand extends EstateCommand implements Runnable {
         if (!Long.valueOf(0).equals(move.lostBytes())) {
             throw new Problem(
                     "what epoch %d lost is unknown here: no copy of the WAL of %s is listed. Name that city's context. It keeps the WAL when it is back and is rewound, if it has the guard scripts; kubectl siaga discard shows its copies"
-                            .formatted(move.epoch(), move.from()));
+                            .formatted(move.epoch(), Objects.requireNonNullElse(move.from(), move.to())));
         }
         output().structured(
                         new LostTransactions(move.epoch(), null, null, null, null, null, LostTotals.NOTHING, List.of())

@@ -17,6 +17,7 @@ import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** CloudNativePG, with Siaga's fencing agent in the Pod of each instance. */
 @Singleton
@@ -101,7 +102,7 @@ public class CloudNativePgEngine implements Engine {
     }
 
     @Override
-    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork) {
+    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork, Set<String> names) {
         return Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -59,8 +60,8 @@ public interface Engine {
     /** The same divergence, with the exact end of the old primary's WAL if the engine knows it. */
     Divergence refine(EstateRuntime estate, Divergence shown);
 
-    /** What this city had beyond a fork, if the engine still knows that after the rewind. */
-    Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork);
+    /** What these members had beyond a fork, if the engine still knows that of each one after the rewind. */
+    Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork, Set<String> names);
 
     /** The certificates without which the engine can't be reached. */
     List<Certificate> certificates(LocalCity city);

@@ -14,6 +14,7 @@ import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Hands each call to the engine that runs that estate's database. */
@@ -99,8 +100,8 @@ class EngineSelector implements Engine {
     }
 
     @Override
-    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork) {
-        return of(estate.local()).divergenceAt(estate, fork);
+    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork, Set<String> names) {
+        return of(estate.local()).divergenceAt(estate, fork, names);
     }
 
     @Override

@@ -21,6 +21,11 @@ public final class LastReign {
     private volatile Optional<String> reached = Optional.empty();
     private final PromotionSight promotions = new PromotionSight();
     private final LateAnswers answers = new LateAnswers();
+    private final OutageSight outages = new OutageSight();
+
+    public OutageSight outages() {
+        return outages;
+    }
 
     public PromotionSight promotions() {
         return promotions;
@@ -38,6 +43,7 @@ public final class LastReign {
     }
 
     void seen(Observation observation, Permit permit, long nanos) {
+        outages.seen(observation, permit.epoch());
         Optional<Member.Running> running = observation.running(Member.Role.PRIMARY);
         began = began.filter(first -> first.epoch() == permit.epoch())
                 .or(() -> Optional.of(new Began(permit.epoch(), nanos)))

@@ -22,6 +22,8 @@ public final class ReportedLosses {
             return new ReportedLoss(
                     Kind.RANGE, Objects.requireNonNullElse(move.lostBytesAtLeast(), 0L), move.lostBytesAtMost(), 0);
         }
-        return new ReportedLoss(Reason.synchronousFailover(move.reason()) ? Kind.NONE_EXPECTED : Kind.UNKNOWN, 0, 0, 0);
+        long atLeast = Objects.requireNonNullElse(move.lostBytesAtLeast(), 0L);
+        return new ReportedLoss(
+                Reason.synchronousFailover(move.reason()) ? Kind.NONE_EXPECTED : Kind.UNKNOWN, atLeast, 0, 0);
     }
 }

@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 public final class TimelineSight {
     private final LongSupplier nanoTime;
     private volatile Optional<TimelineHistory.Beginning> began = Optional.empty();
+    private volatile Optional<TimelineHistory.Beginning> lastBegun = Optional.empty();
     private long asked;
     private long askedSince;
 
@@ -27,17 +28,24 @@ public final class TimelineSight {
         return began;
     }
 
+    /** The same of this city's last primary, also after it has stopped. */
+    public Optional<TimelineHistory.Beginning> lastBegun() {
+        return began.or(() -> lastBegun);
+    }
+
     public boolean knows(long timeline) {
         return began.filter(b -> b.timeline() == timeline).isPresent();
     }
 
     /** For an engine that reads PostgreSQL's own history file. */
     public void began(Optional<TimelineHistory.Beginning> read) {
+        lastBegun = lastBegun();
         began = read;
     }
 
     /** While the city has no primary. Its next one may give the same number to another timeline, as after a clone. */
     public void forget() {
+        lastBegun = lastBegun();
         began = Optional.empty();
         asked = 0;
     }

@@ -47,11 +47,15 @@ record GuardReports(PatroniMembers members, Moves moves) {
                         copy.timeline(),
                         copy.transactions().orElse(null),
                         copy.report().orElse(null)));
-        // A later timeline of an epoch comes from a failover inside its city.
-        fork.filter(branch -> timelines.get().leftAfter(branch.epoch() - 1).equals(fork))
-                .ifPresent(branch -> copy.transactions()
-                        .ifPresent(count ->
-                                report(estate, branch.epoch(), new PrimaryChange.Transactions(count, copy.rows()))));
+        fork.ifPresent(branch -> copy.transactions()
+                .map(count -> new PrimaryChange.Transactions(count, copy.rows()))
+                .ifPresent(lost -> {
+                    // The first timeline of an epoch comes from its move, a later one from a failover inside its city.
+                    if (timelines.get().leftAfter(branch.epoch() - 1).equals(fork)) {
+                        report(estate, branch.epoch(), lost);
+                    }
+                    moves.outages().listed(estate, branch, lost);
+                }));
     }
 
     /** Each member reports what it had, and the old primary had most. */

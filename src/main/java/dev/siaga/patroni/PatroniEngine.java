@@ -21,6 +21,7 @@ import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Patroni, whether it is installed by hand or by a PostgreSQL operator. */
@@ -122,8 +123,13 @@ public class PatroniEngine implements Engine {
     }
 
     @Override
-    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork) {
-        return WalEndTags.byTags(fork, WalEndTags.of(members, estate).values());
+    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork, Set<String> names) {
+        var tags = WalEndTags.of(members, estate);
+        return WalEndTags.byTags(
+                fork,
+                names.stream()
+                        .map(name -> tags.getOrDefault(name, Optional.empty()))
+                        .toList());
     }
 
     /** A member is asked which one it shows: Patroni reads a renewed file only at a reload. */

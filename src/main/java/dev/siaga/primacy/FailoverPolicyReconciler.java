@@ -58,6 +58,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private final TrafficSlices traffic;
     private final PublicNames names;
     private final DecisionReports reports;
+    private final HistoryRecorder history;
     private final QuorumMembers members;
     private final EstateNews news;
     private final DnsCondition dns;
@@ -71,6 +72,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             TrafficSlices traffic,
             PublicNames names,
             DecisionReports reports,
+            HistoryRecorder history,
             QuorumMembers members,
             EstateNews news,
             DnsCondition dns,
@@ -89,6 +91,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         this.traffic = traffic;
         this.names = names;
         this.reports = reports;
+        this.history = history;
         this.members = members;
         this.news = news;
         this.dns = dns;
@@ -189,10 +192,15 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private UpdateControl<FailoverPolicy> report(
             FailoverPolicy policy, Context<FailoverPolicy> context, EstateRuntime estate, List<Step> taken) {
         Step last = taken.getLast();
-        estate.looks().decided(last.decision(), last.seen().succeeds());
+        estate.looks().decided(last.decision(), last.seen().succeeds() || HistoryRecorder.awaitsFirstCommit(estate));
         estate.looks().awaitAnother(last.awaitsAnother());
         refusals().guard(Whose.of(policy), "its public names", () -> names.follow(policy, estate));
         routeTraffic(estate);
+        WorkQueue.SHARED.submit(
+                WorkQueue.Priority.BACKGROUND,
+                history,
+                estate.key(),
+                () -> refusals().guard(estate.key().whose(), "recording the history", () -> history.record(estate)));
         taken.forEach(step -> refusals()
                 .guard(
                         Whose.of(policy),

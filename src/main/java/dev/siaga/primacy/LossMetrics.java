@@ -35,7 +35,7 @@ final class LossMetrics {
 
     /** A quorum that says nothing takes nothing back. */
     void see(EstateRuntime estate) {
-        last(estate.reading().moves()).ifPresent(move -> {
+        last(estate.reading().history(Integer.MAX_VALUE)).ifPresent(move -> {
             Last before = latest.get(estate.key());
             if (before == null || !before.failover().equals(move)) {
                 latest.put(estate.key(), new Last(PrimacyMetrics.tags(estate.key(), estate.self()), move));

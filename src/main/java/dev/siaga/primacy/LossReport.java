@@ -5,9 +5,20 @@ import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.Remembered;
 import dev.siaga.quorum.Moves;
 import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Outage;
+import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.TimelineHistory;
+import dev.siaga.rules.failover.report.OldPrimary;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An old primary's city reports how much WAL only it had. Its running members show that until they are rewound. */
 final class LossReport {
@@ -28,9 +39,20 @@ final class LossReport {
     /** Answers what stands in the way: the city must not follow before this is at the quorum. */
     Optional<String> beforeRewind(EstateRuntime estate, long epoch, Optional<Divergence> divergence) {
         return divergence
-                .map(shown -> engine.refine(estate, shown))
-                .filter(measured -> !moves.diverged(estate, epoch, measured))
+                .filter(shown -> !moves.diverged(estate, epoch, engine.refine(estate, shown), isAll(estate, shown)))
                 .map(_ -> "the quorum did not take the note of what only this city had");
+    }
+
+    /** Whether the last primary itself was measured, from a position that it had. */
+    private static boolean isAll(EstateRuntime estate, Divergence shown) {
+        Snapshot now = estate.snapshot(estate.clock().now());
+        long lost = now.permit().lastKnown().epoch();
+        TimelineHistory timelines =
+                estate.reading().epoch().map(EpochRecord::timelines).orElse(TimelineHistory.UNKNOWN);
+        return OldPrimary.running(now, estate.reading().lastPrimary(lost))
+                        .filter(shown::isOf)
+                        .isPresent()
+                && OldPrimary.sharesTheFork(timelines, lost, estate.timeline().lastBegun(), shown);
     }
 
     /**
@@ -40,13 +62,14 @@ final class LossReport {
     void afterwards(EstateRuntime estate) {
         long now = estate.clock().nanoTime();
         Optional<Candidate> found = estate.reading().moves().stream()
-                .filter(move -> move.failover() && move.from().equals(Optional.of(estate.self())))
+                .filter(move ->
+                        move.failover() && !move.sameCity() && move.from().equals(Optional.of(estate.self())))
                 .findFirst()
                 .filter(move -> move.loss().known().isEmpty())
                 .flatMap(move -> estate.reading()
                         .epoch()
                         .flatMap(last -> last.timelines().leftAfter(move.epoch() - 1))
-                        .flatMap(fork -> engine.divergenceAt(estate, fork))
+                        .flatMap(fork -> engine.divergenceAt(estate, fork, mayHaveBeenPrimary(estate, move)))
                         .map(divergence -> new Candidate(move.epoch(), divergence, now)));
         Candidate first = candidates
                 .of(estate)
@@ -56,5 +79,51 @@ final class LossReport {
         if (first != null && now - first.since() >= CONFIRMED_AFTER.toNanos()) {
             moves.measured(estate, first.epoch(), first.divergence());
         }
+    }
+
+    /** Patroni may have promoted another member after the last one was recorded. The recorded one counts also if its Pod is gone. */
+    private static Set<String> mayHaveBeenPrimary(EstateRuntime estate, PrimaryChange move) {
+        return Stream.concat(
+                        estate.evidence().members().stream().map(Member::name),
+                        move.primaries().before().map(LastPrimary::member).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** For the city that has the primary role: what its own old primaries had, when another of its members was promoted. */
+    void insideTheCity(EstateRuntime estate, TimelineHistory timelines) {
+        for (PrimaryChange move : estate.reading().moves()) {
+            if (move.to().equals(estate.self())
+                    && (move.sameCity() || move.from().isEmpty())
+                    && move.loss().known().isEmpty()) {
+                timelines
+                        .leftAfter(move.epoch() - 1)
+                        .filter(fork -> fork.epoch() == move.epoch())
+                        .flatMap(fork ->
+                                byTag(estate, move.primaries().before(), fork).or(() -> atTheElection(move, fork)))
+                        .ifPresent(divergence -> moves.measured(estate, move.epoch(), divergence));
+            }
+        }
+        for (Outage outage : estate.reading().outages()) {
+            if (outage.city().equals(estate.self()) && outage.lostBytes().isEmpty()) {
+                timelines.branches().stream()
+                        .filter(outage::leftAt)
+                        .forEach(fork -> byTag(estate, outage.before(), fork)
+                                .ifPresent(exact -> moves.outages().measured(estate, fork, exact.atLeast())));
+            }
+        }
+    }
+
+    private Optional<Divergence> byTag(EstateRuntime estate, Optional<LastPrimary> old, TimelineHistory.Branch fork) {
+        return old.filter(primary -> primary.timeline() == fork.parent())
+                .flatMap(primary -> engine.divergenceAt(estate, fork, Set.of(primary.member())));
+    }
+
+    /** This may be only a range, so it is noted once. */
+    private static Optional<Divergence> atTheElection(PrimaryChange move, TimelineHistory.Branch fork) {
+        return move.primaries()
+                .before()
+                .filter(primary -> !move.reported() && primary.timeline() == fork.parent())
+                .flatMap(primary ->
+                        move.primaries().end().map(end -> Divergence.at(primary.timeline(), end, fork.begunAt())));
     }
 }

@@ -1,6 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
+import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.Loss;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.words.City;
@@ -10,8 +11,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** The last moves as a policy's status tells them. */
+/** The history as a policy's status tells it. */
 final class MoveHistory {
+    /** Of the moves. The outages inside epochs have their own limit, so that they displace none. */
     static final int KEPT = 10;
 
     /** Where more is told of a move. */
@@ -21,11 +23,10 @@ final class MoveHistory {
 
     /** What the quorum says; while it says nothing, what was known before. */
     static List<FailoverPolicyStatus.Move> of(
-            Optional<FailoverPolicyStatus> before, List<PrimaryChange> moves, Function<PrimaryChange, Links> linksOf) {
-        return moves.isEmpty()
+            Optional<FailoverPolicyStatus> before, QuorumReading reading, Function<PrimaryChange, Links> linksOf) {
+        return reading.moves().isEmpty()
                 ? before.map(FailoverPolicyStatus::history).orElse(null)
-                : moves.stream()
-                        .limit(KEPT)
+                : reading.history(KEPT).stream()
                         .map(move -> move(move, linksOf.apply(move), incidentOf(before, move)))
                         .toList();
     }
@@ -61,7 +62,7 @@ final class MoveHistory {
                 m.lastCommit().filter(_ -> diverged).map(Instant::toString).orElse(null),
                 m.divergedUntil().filter(_ -> diverged).map(Instant::toString).orElse(null),
                 m.transactions().map(PrimaryChange.Transactions::count).orElse(null),
-                links.trace().orElse(null),
+                links.trace().filter(_ -> !m.local()).orElse(null),
                 links.incident().or(() -> incidentBefore).orElse(null));
     }
 

@@ -115,7 +115,7 @@ final class PolicyStatusFactory {
                 levels,
                 DecisionStatus.of(before.map(FailoverPolicyStatus::lastDecision), decision, obstacle, s.now()),
                 switchoverId(before, s),
-                MoveHistory.of(before, estate.reading().moves(), linksOf),
+                MoveHistory.of(before, estate.reading(), linksOf),
                 LossForecasts.of(
                         before.map(FailoverPolicyStatus::ifLost).orElse(List.of()),
                         s,

@@ -39,6 +39,7 @@ class PrimacyMetrics {
     private final MeterRegistry registry;
     private final Map<EstateKey, Row> latest = new ConcurrentHashMap<>();
     private final Map<EstateKey, Long> countedMoves = new ConcurrentHashMap<>();
+    private final Map<EstateKey, Long> timedMoves = new ConcurrentHashMap<>();
     private final AtomicLong toldAt = new AtomicLong(System.nanoTime() - TELL_EVERY);
     private final Gauges holder;
     private final Gauges epoch;
@@ -139,6 +140,7 @@ class PrimacyMetrics {
     void forget(EstateKey estate) {
         latest.remove(estate);
         countedMoves.remove(estate);
+        timedMoves.remove(estate);
         losses.forget(estate);
         commits.forget(estate);
         tell(); // the last estate has none after it that would
@@ -147,17 +149,25 @@ class PrimacyMetrics {
                 .forEach(registry::remove);
     }
 
-    /** A move is counted by the city that became primary, when its end is first seen there. */
+    /** A move is counted by the city that became primary, when its primary is first seen. Its outage may end later. */
     private void countMoves(EstateRuntime estate) {
+        Tags tags = tags(estate.key());
         for (PrimaryChange move : estate.reading().moves().reversed()) {
-            boolean fresh = move.epoch() > countedMoves.getOrDefault(estate.key(), 0L);
-            if (fresh && move.completedAt().isPresent()) {
-                countedMoves.put(estate.key(), move.epoch());
-                if (estate.self().equals(move.to()) && move.from().isPresent()) {
-                    count(estate, move);
-                }
+            boolean own = estate.self().equals(move.to()) && move.from().isPresent();
+            if (move.promotedAt().isPresent() && isNew(countedMoves, estate, move) && own) {
+                registry.counter("siaga.failover", tags.and("reason", move.reason()))
+                        .increment();
+            }
+            if (move.completedAt().isPresent() && isNew(timedMoves, estate, move) && own) {
+                move.took().ifPresent(registry.timer("siaga.failover.duration", tags)::record);
             }
         }
+    }
+
+    private static boolean isNew(Map<EstateKey, Long> last, EstateRuntime estate, PrimaryChange move) {
+        boolean fresh = move.epoch() > last.getOrDefault(estate.key(), 0L);
+        last.merge(estate.key(), move.epoch(), Math::max);
+        return fresh;
     }
 
     /** A counter that is born at 1 never rises for Prometheus: the first failover would show in no dashboard. */
@@ -166,12 +176,6 @@ class PrimacyMetrics {
                 .forEach(reason ->
                         registry.counter("siaga.failover", tags(estate).and("reason", reason.word())));
         registry.timer("siaga.failover.duration", tags(estate));
-    }
-
-    private void count(EstateRuntime estate, PrimaryChange move) {
-        Tags tags = tags(estate.key());
-        registry.counter("siaga.failover", tags.and("reason", move.reason())).increment();
-        move.took().ifPresent(registry.timer("siaga.failover.duration", tags)::record);
     }
 
     private static Stream<Told> lags(Row r) {

@@ -3,6 +3,7 @@ package dev.siaga.quorum;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.LastPrimary;
 import dev.siaga.rules.failover.model.Loss;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.failover.model.Reason;
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
 /** One change of holder, kept at the quorum so that every city tells the same history. Times are RFC 3339 text.
  * {@code lastCommit}: when the last transaction that both sides have was committed; {@code divergedBytes} and {@code divergedUntil}
  * say what only the old primary had after it. Both times are by the old primary's clock. {@code lostBytes} is there when it is certain.
+ * {@code rtoSeconds} is there with {@code completedAt}, also for an adoption, where it is no outage.
  */
 @RegisterForReflection
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -35,7 +37,19 @@ record MoveDocument(
         String divergedUntil,
         LossBound lossBound,
         Long lostTransactions,
-        String lostRows) {
+        String lostRows,
+        PrimariesDocument primaries) {
+    /** A city that goes on with its old primary has lost nothing. */
+    MoveDocument promoted(LastPrimary member, Instant at) {
+        PrimaryChange.Primaries now = members().promoted(member, at);
+        MoveDocument named = with(lostTransactions, lostRows, PrimariesDocument.of(now));
+        return now.intact() ? named.with(completedAt, rtoSeconds, 0L, null, null, null) : named;
+    }
+
+    boolean promoted() {
+        return completedAt != null || members().promotedAt().isPresent();
+    }
+
     MoveDocument completed(Instant at) {
         double seconds = Duration.between(Instant.parse(startedAt), at).toMillis() / 1000.0;
         return with(at.toString(), seconds, lostBytes, divergedBytes, divergedUntil, lossBound);
@@ -46,6 +60,14 @@ record MoveDocument(
         Long bytes = told.exact() ? (Long) told.atLeast() : null;
         String until = told.lastCommit().map(Instant::toString).orElse(divergedUntil);
         return with(completedAt, rtoSeconds, bytes, bytes, until, LossBound.of(told, lossBound));
+    }
+
+    /** The same when its city has only other members to show: the old primary may have had more. */
+    MoveDocument divergedAtLeast(long bytes) {
+        LossBound bound = lossBound == null
+                ? new LossBound(bytes, null, null, true)
+                : new LossBound(Math.max(bytes, lossBound.atLeast()), null, lossBound.millis(), true);
+        return with(completedAt, rtoSeconds, null, null, divergedUntil, bound);
     }
 
     private MoveDocument with(
@@ -64,10 +86,15 @@ record MoveDocument(
                 until,
                 bound,
                 lostTransactions,
-                lostRows);
+                lostRows,
+                primaries);
     }
 
     MoveDocument listed(PrimaryChange.Transactions lost) {
+        return with(lost.count(), lost.rows(), primaries);
+    }
+
+    private MoveDocument with(Long transactions, String rows, PrimariesDocument members) {
         return new MoveDocument(
                 epoch,
                 from,
@@ -81,8 +108,13 @@ record MoveDocument(
                 divergedBytes,
                 divergedUntil,
                 lossBound,
-                lost.count(),
-                lost.rows());
+                transactions,
+                rows,
+                members);
+    }
+
+    private PrimaryChange.Primaries members() {
+        return primaries == null ? PrimaryChange.Primaries.UNKNOWN : primaries.parse();
     }
 
     boolean planned() {
@@ -94,7 +126,7 @@ record MoveDocument(
         return divergedBytes != null || lossBound != null && lossBound.told();
     }
 
-    /** A planned move waits until all is there, and nothing moves where a city goes on. Else only the old primary can tell what it alone had. */
+    /** A planned move waits until all is there, and a city that goes on without a bound has its old primary. Else only the old primary can tell what it alone had. */
     private Loss loss() {
         if (divergedBytes != null) {
             return new Loss.Known(divergedBytes);
@@ -125,7 +157,9 @@ record MoveDocument(
                 toldByOldPrimary(),
                 instant(divergedUntil),
                 Optional.ofNullable(lostTransactions)
-                        .map(count -> new PrimaryChange.Transactions(count, Objects.requireNonNullElse(lostRows, ""))));
+                        .map(count -> new PrimaryChange.Transactions(count, Objects.requireNonNullElse(lostRows, ""))),
+                !Reason.ADOPTED.word().equals(reason),
+                members());
     }
 
     private static Optional<Instant> instant(String text) {

@@ -11,17 +11,11 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.Divergence;
-import dev.siaga.rules.failover.model.EpochRecord;
-import dev.siaga.rules.failover.model.Loss;
-import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.LastPrimary;
 import dev.siaga.rules.failover.model.Member;
-import dev.siaga.rules.failover.model.Observation;
+import dev.siaga.rules.failover.model.Outage;
 import dev.siaga.rules.failover.model.PrimaryChange;
-import dev.siaga.rules.failover.model.Reason;
-import dev.siaga.rules.watch.Lag;
-import dev.siaga.rules.words.City;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,112 +24,72 @@ import java.util.Optional;
 public class Moves {
     private final Etcd etcd;
     private final Sessions sessions;
+    private final Outages outages;
 
     public Moves(Etcd etcd, Sessions sessions) {
         this.etcd = etcd;
         this.sessions = sessions;
+        this.outages = new Outages(etcd);
+    }
+
+    /** The rest of the history. */
+    public Outages outages() {
+        return outages;
     }
 
     /** What the winner of an epoch writes in the step that wins it. */
     public static Operation.Put opening(EstateRuntime estate, QuorumReading seen, long epoch, String reason) {
-        Observation observation = estate.evidence();
-        // A holder that was alive to give primacy up says for how long its users had been without a primary by then.
-        Instant lastSign = estate.clock()
-                .now()
-                .minus(estate.sight().holderSilentFor())
-                .minus(seen.epoch().map(EpochRecord::down).orElse(Duration.ZERO));
-        Lsn mine = observation.designated().map(Member.Running::position).orElse(Lsn.ZERO);
-        Loss loss = loss(estate, seen, mine, reason);
-        MoveDocument move = new MoveDocument(
-                epoch,
-                seen.epoch()
-                        .map(e -> from(estate.self(), e.city(), seen, epoch, reason)
-                                .name())
-                        .orElse(null),
-                estate.self().name(),
-                reason,
-                lastSign.toString(),
-                null,
-                null,
-                loss instanceof Loss.Known(long bytes) ? (Long) bytes : null,
-                observation
-                        .designated()
-                        .flatMap(Member.Running::lastCommit)
-                        .map(Instant::toString)
-                        .orElse(null),
-                null,
-                null,
-                loss instanceof Loss.Unknown unknown ? LossBound.of(unknown) : null,
-                null,
-                null);
-        return put(estate, move);
+        return put(estate, new MoveOpening(estate, seen, epoch, reason).document());
     }
 
     /**
-     * A quorum that was restored names the holder of its backup. If that city already follows the one that goes on, nothing moves, and it has no loss left to
-     * report.
-     */
-    private static City from(City self, City recorded, QuorumReading seen, long epoch, String reason) {
-        boolean follows = reason.equals(Reason.QUORUM_WIPED.word())
-                && Optional.ofNullable(seen.beacons().get(recorded))
-                        .filter(heartbeat -> heartbeat.permitEpoch() >= epoch - 1)
-                        .isPresent();
-        return follows ? self : recorded;
-    }
-
-    /**
-     * A planned move is taken over only by who has all of the log, and a city that goes on as primary with the member that was has lost nothing. With any
-     * other holder goes what it wrote after its last report.
-     */
-    private static Loss loss(EstateRuntime estate, QuorumReading seen, Lsn mine, String reason) {
-        if (Reason.synchronousFailover(reason)) {
-            return Loss.Unknown.UNBOUNDED;
-        }
-        Optional<EpochRecord> last = seen.epoch()
-                .filter(_ -> reason.equals(Reason.HOLDER_LOST.word()))
-                .filter(e -> !e.city().equals(estate.self())
-                        || !estate.snapshot(estate.clock().now()).complete());
-        return last.<Loss>map(e -> Loss.silent(
-                        e,
-                        mine,
-                        estate.estate().timing().renewEvery(),
-                        estate.sight()
-                                .arrivals()
-                                .lag(mine)
-                                .filter(lag -> !lag.more())
-                                .map(Lag::age),
-                        estate.sight().arrivals().bytesPerSecond()))
-                .orElseGet(() -> new Loss.Known(
-                        seen.epoch().map(e -> e.position().aheadOf(mine)).orElse(0L)));
-    }
-
-    /**
-     * Notes, once, when the new primary was first seen working, and says so to the other cities at once: their clients and standbys wait
-     * for it. Only the holder may: a city that has lost the epoch since it looked would call others to a primary that is none.
+     * Notes when the new primary was first seen, and says so to the other cities at once: their clients and standbys wait for it. Its commits may
+     * wait for those standbys, so the end of the outage may be noted by a later call. Only the holder may: a city that has lost the epoch since it
+     * looked would call others to a primary that is none.
      */
     public boolean complete(EstateRuntime estate, long epoch) {
-        Optional<PrimaryChange> open = estate.reading().moves().stream()
-                .filter(m -> m.epoch() == epoch && m.completedAt().isEmpty())
-                .findFirst();
+        Optional<Member.Running> primary = estate.evidence().running(Member.Role.PRIMARY);
+        Optional<Instant> writable =
+                estate.lastReign().outages().in(epoch).writable().map(Outage.End::at);
+        boolean news = estate.reading()
+                .move(epoch)
+                .filter(move -> move.completedAt().isEmpty())
+                .filter(move -> move.promotedAt().isEmpty() || writable.isPresent())
+                .isPresent();
+        if (!news || primary.isEmpty()) {
+            return false;
+        }
         Optional<Sessions.Proof> session =
                 sessions.current(estate.estate().timing().lease());
-        if (open.isEmpty() || session.isEmpty()) {
+        if (session.isEmpty()) {
             return false;
         }
         EstateKey key = estate.key();
-        Operation.Put beacon =
-                QuorumWrites.beacon(estate, estate.report(estate.clock().now()), session.get());
         // When many estates move, this one's turn can come a minute after its primary.
-        Instant firstSeen = estate.clock()
+        Instant served = estate.clock()
                 .now()
                 .minus(estate.lastReign().servedFor(epoch, estate.clock().nanoTime()));
+        Instant firstSeen = writable.filter(served::isAfter).orElse(served);
+        var member = new LastPrimary(primary.get().name(), primary.get().timeline());
         Compare holding = new Compare.ValueIs(key.holderKey(), QuorumDocuments.holder(estate.self(), epoch));
         return stored(estate, epoch)
-                .filter(at -> at.move().completedAt() == null)
-                .filter(at -> etcd.applied(
-                        Txn.when(holding, at.unchanged(key))
-                                .then(put(estate, at.move().completed(firstSeen)), beacon),
-                        estate.patience()))
+                .filter(at -> at.move().completedAt() == null && (!at.move().promoted() || writable.isPresent()))
+                .filter(at -> {
+                    MoveDocument promoted =
+                            at.move().promoted() ? at.move() : at.move().promoted(member, firstSeen);
+                    return etcd.applied(
+                            Txn.when(holding, at.unchanged(key))
+                                    .then(
+                                            put(
+                                                    estate,
+                                                    writable.map(promoted::completed)
+                                                            .orElse(promoted)),
+                                            QuorumWrites.beacon(
+                                                    estate,
+                                                    estate.report(estate.clock().now()),
+                                                    session.get())),
+                            estate.patience());
+                })
                 .isPresent();
     }
 
@@ -143,25 +97,31 @@ public class Moves {
      * Notes what this city alone had when it lost primacy; {@code holder} is the epoch that it is to follow. It is told once: a rewind leaves nothing
      * to count. True when it is written down, now or before. A planned move loses nothing: if the permit still says
      * primary after one, it comes from a backup, and what this city has by now comes from the new primary.
+     *
+     * @param ofLastPrimary whether the last primary itself was measured. What other members have is only a lower bound
      */
-    public boolean diverged(EstateRuntime estate, long holder, Divergence divergence) {
+    public boolean diverged(EstateRuntime estate, long holder, Divergence divergence, boolean ofLastPrimary) {
         return stored(estate, lostIn(estate, holder))
                 .filter(at -> at.move().toldByOldPrimary()
                         || at.move().planned()
                         || etcd.applied(
                                 Txn.when(at.unchanged(estate.key()))
-                                        .then(put(estate, at.move().diverged(divergence))),
+                                        .then(put(
+                                                estate,
+                                                ofLastPrimary
+                                                        ? at.move().diverged(divergence)
+                                                        : at.move().divergedAtLeast(divergence.atLeast()))),
                                 estate.patience()))
                 .isPresent();
     }
 
-    /** Notes the exact loss of the failover of an epoch, where it is still unknown or only a range. */
-    public void measured(EstateRuntime estate, long epoch, Divergence exact) {
+    /** Notes what the old primary of an epoch's failover had, where the loss is still unknown or only a range. */
+    public void measured(EstateRuntime estate, long epoch, Divergence ofLastPrimary) {
         stored(estate, epoch)
                 .filter(at -> at.move().divergedBytes() == null)
                 .ifPresent(at -> etcd.applied(
                         Txn.when(at.unchanged(estate.key()))
-                                .then(put(estate, at.move().diverged(exact))),
+                                .then(put(estate, at.move().diverged(ofLastPrimary))),
                         estate.patience()));
     }
 
@@ -178,7 +138,8 @@ public class Moves {
     private static long lostIn(EstateRuntime estate, long holder) {
         long last = estate.permit().lastKnown().epoch();
         return estate.reading().moves().stream()
-                .filter(move -> move.epoch() > last && move.from().equals(Optional.of(estate.self())))
+                .filter(move ->
+                        move.epoch() > last && move.from().equals(Optional.of(estate.self())) && !move.sameCity())
                 .mapToLong(PrimaryChange::epoch)
                 .min()
                 .orElse(holder);

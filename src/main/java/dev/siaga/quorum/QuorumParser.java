@@ -8,6 +8,7 @@ import dev.siaga.quorum.QuorumDocuments.EpochDocument;
 import dev.siaga.quorum.QuorumDocuments.HolderDocument;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Outage;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.traffic.CityTraffic;
@@ -34,6 +35,7 @@ public final class QuorumParser {
     private final Memory<EpochRecord> epochs = new Memory<>(QuorumParser::epoch);
     private final Memory<Told> cities = new Memory<>(QuorumParser::told);
     private final Memory<PrimaryChange> moves = new Memory<>(QuorumDocuments::move);
+    private final Memory<List<Outage>> outageLists = new Memory<>(text -> Optional.of(OutagesDocument.read(text)));
     private List<KeyValue> lastPairs = List.of();
     private QuorumReading lastReading = QuorumReading.EMPTY;
 
@@ -52,6 +54,7 @@ public final class QuorumParser {
             epochs.forgetUnread();
             cities.forgetUnread();
             moves.forgetUnread();
+            outageLists.forgetUnread();
         }
         return lastReading;
     }
@@ -75,6 +78,7 @@ public final class QuorumParser {
         Map<City, CityTraffic> traffic = new HashMap<>();
         Map<City, CityFindings> findings = new HashMap<>();
         TreeMap<Long, PrimaryChange> byEpoch = new TreeMap<>();
+        List<Outage> outages = List.of();
         for (KeyValue pair : pairs) {
             if (!pair.key().startsWith(prefix)) {
                 continue;
@@ -102,6 +106,8 @@ public final class QuorumParser {
                         contradicted = Math.max(contradicted, pair.modRevision());
                     }
                 }
+            } else if (name.equals(OutagesDocument.NAME)) {
+                outages = outageLists.of(pair).orElseThrow();
             } else if (name.startsWith("moves/")) {
                 moves.of(pair).ifPresent(move -> {
                     if (isOf(move.epoch(), name)) {
@@ -125,6 +131,7 @@ public final class QuorumParser {
                 traffic,
                 findings,
                 latest.reversed(),
+                outages,
                 unreadable);
     }
 

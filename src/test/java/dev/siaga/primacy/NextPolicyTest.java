@@ -69,6 +69,7 @@ class NextPolicyTest implements StatusDesk<FailoverPolicy> {
                     null,
                     null,
                     null,
+                    null,
                     new Refusals(new SimpleMeterRegistry()),
                     applied);
         }

@@ -126,6 +126,7 @@ public final class Replica {
     private final PatroniMembers members;
     private final Engine engine;
     private final GatedExecutor acts;
+    private final HistoryRecorder history;
     private boolean renewing;
 
     public Replica(
@@ -163,6 +164,7 @@ public final class Replica {
         engine = insteadOfPatroni.apply(vanished).orElseGet(parts::engine);
         standingBy = new StandingBy(permits, guard, engine);
         acts = new GatedExecutor(new DecisionExecutor(primacy, standingBy, engine, moves), engine);
+        history = new HistoryRecorder(moves, engine);
     }
 
     public EstateRuntime runtime() {
@@ -227,6 +229,10 @@ public final class Replica {
 
     public Optional<String> execute(QuorumReading basis, FailoverDecision decision) {
         return acts.perform(runtime, basis, decision);
+    }
+
+    public void recordHistory() {
+        history.record(runtime);
     }
 
     public void read() {

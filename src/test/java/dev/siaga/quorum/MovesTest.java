@@ -87,7 +87,7 @@ class MovesTest {
 
     @Test
     void onlyTheHolderOfTheEpochCompletesItsMove() {
-        assertTrue(moves().complete(heard(Map.of("moves/4", MOVE)), 4));
+        assertTrue(moves().complete(promoted(), 4));
 
         Txn txn = sent.getFirst();
         assertEquals(
@@ -100,14 +100,14 @@ class MovesTest {
     void aMoveIsCompletedOnceWhateverAnOldReadingSays() {
         stored = MOVE.replace("}", ",\"completedAt\":\"2026-11-20T10:00:09Z\",\"rtoSeconds\":9.0}");
 
-        assertFalse(moves().complete(heard(Map.of("moves/4", MOVE)), 4));
+        assertFalse(moves().complete(promoted(), 4));
 
         assertEquals(List.of(), sent);
     }
 
     @Test
     void whoLostTheEpochTellsWhatItAloneHadWithoutHoldingIt() {
-        assertTrue(moves().diverged(heard(Map.of("moves/4", MOVE)), 4, counted(5, 5)));
+        assertTrue(moves().diverged(heard(Map.of("moves/4", MOVE)), 4, counted(5, 5), true));
 
         Txn txn = sent.getFirst();
         assertEquals(List.of(AS_READ), txn.when());
@@ -118,7 +118,7 @@ class MovesTest {
     void aPermitThatWasRestoredFromBeforeAPlannedMoveMakesNoLossOfIt() {
         stored = MOVE.replace("HolderLost", "SwitchedOver");
 
-        assertTrue(moves().diverged(heard(Map.of("moves/4", stored)), 4, counted(5, 5)));
+        assertTrue(moves().diverged(heard(Map.of("moves/4", stored)), 4, counted(5, 5), true));
 
         assertEquals(List.of(), sent);
     }
@@ -166,7 +166,7 @@ class MovesTest {
         PrimaryChange move = afterARestoreToEpoch3(4);
 
         assertEquals(Optional.of(JAKARTA), move.from());
-        assertEquals(new Loss.Known(0), move.loss());
+        assertFalse(move.failover());
     }
 
     @Test
@@ -192,7 +192,7 @@ class MovesTest {
     void whatTheOldPrimaryCountedIsWhatWasLost() {
         stored = MOVE.replace(
                 "}", ",\"from\":\"bandung\",\"lossBound\":{\"atLeast\":3,\"atMost\":90,\"millis\":18000}}");
-        moves().diverged(heard(Map.of("moves/4", stored)), 4, counted(1032, 1032));
+        moves().diverged(heard(Map.of("moves/4", stored)), 4, counted(1032, 1032), true);
 
         MoveDocument told = written((Operation.Put) sent.getFirst().then().getFirst());
 
@@ -205,7 +205,7 @@ class MovesTest {
         stored = MOVE.replace(
                 "}", ",\"from\":\"bandung\",\"lossBound\":{\"atLeast\":3,\"atMost\":90,\"millis\":18000}}");
         EstateRuntime estate = heard(Map.of("moves/4", stored));
-        moves().diverged(estate, 4, counted(0, 5000));
+        moves().diverged(estate, 4, counted(0, 5000), true);
         MoveDocument told = written((Operation.Put) sent.getFirst().then().getFirst());
 
         assertEquals(
@@ -213,7 +213,7 @@ class MovesTest {
                 told.parse().loss());
 
         stored = QuorumDocuments.write(told);
-        assertTrue(moves().diverged(estate, 4, counted(0, 0)));
+        assertTrue(moves().diverged(estate, 4, counted(0, 0), true));
         assertEquals(1, sent.size(), "it is told once: after a rewind there is nothing to count");
     }
 
@@ -224,7 +224,7 @@ class MovesTest {
                 .replace("\"to\":\"bandung\",", "\"to\":\"surabaya\",")
                 .replace("\"from\":\"jakarta\"", "\"from\":\"bandung\"");
 
-        moves().diverged(heard(Map.of("moves/4", own, "moves/5", later)), 5, counted(7, 7));
+        moves().diverged(heard(Map.of("moves/4", own, "moves/5", later)), 5, counted(7, 7), true);
 
         assertEquals(Set.of(KEY.moveKey(4)), written(sent.getFirst()));
     }
@@ -245,6 +245,13 @@ class MovesTest {
 
         MoveDocument told = written((Operation.Put) sent.getFirst().then().getFirst());
         assertEquals(won.plusSeconds(20).toString(), told.completedAt());
+    }
+
+    private static EstateRuntime promoted() {
+        EstateRuntime estate = heard(Map.of("moves/4", MOVE));
+        estate.permitSeen(new Permit.Primary(4, Instant.now().plusSeconds(100)));
+        estate.observed(GivenEstate.look(Instant.now(), false, GivenEstate.runs(Role.PRIMARY)));
+        return estate;
     }
 
     private static Divergence counted(long atLeast, long atMost) {

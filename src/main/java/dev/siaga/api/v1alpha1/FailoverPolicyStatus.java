@@ -51,7 +51,8 @@ public record FailoverPolicyStatus(
         @JsonPropertyDescription("The id of the last switchover that was carried out or given up.")
         String switchoverId,
 
-        @JsonPropertyDescription("The last ten changes of primary, newest first.") @Size(max = 10)
+        @JsonPropertyDescription("The last ten changes of epoch, and ten outages that began no epoch, newest first.")
+        @Size(max = 20)
         List<Move> history,
 
         @JsonPropertyDescription(
@@ -167,32 +168,35 @@ public record FailoverPolicyStatus(
             @JsonPropertyDescription("Since when (RFC 3339).")
             String since) {}
 
-    /** One change of holder. */
+    /** One change of epoch, or one outage inside an epoch. */
     public record Move(
-            @JsonPropertyDescription("The epoch that began.")
+            @JsonPropertyDescription("The epoch that began, or in which the outage happened.")
             Long epoch,
 
             @JsonPropertyDescription("The previous primary city.")
             String from,
 
-            @JsonPropertyDescription("The city that took over.")
+            @JsonPropertyDescription("The city that took over, or went on.")
             String to,
 
-            @JsonPropertyDescription("Why.") String reason,
+            @JsonPropertyDescription(
+                    "Why. An epoch begins with Adopted, SwitchedOver, HolderLost, HolderSealed or QuorumWiped. An outage inside an epoch is LocalFailover, PrimaryDown, Switching, SwitchoverCalledOff, CommitsWaited, WritesClosed or PrimarySilent.")
+            String reason,
 
             @JsonPropertyDescription(
-                    "When the old primary's city sent its last heartbeat or, if it released the primary role itself, was last seen with a primary (RFC 3339).")
+                    "When writes stopped or, if no operator saw that, when the old primary's city sent its last heartbeat (RFC 3339).")
             String startedAt,
 
-            @JsonPropertyDescription("When the new primary accepted writes (RFC 3339).")
+            @JsonPropertyDescription(
+                    "When clients could commit again (RFC 3339); absent while they can't, and if the next epoch came first.")
             String completedAt,
 
             @JsonPropertyDescription(
-                    "Seconds from startedAt to the first observation of the new primary: the outage that users felt, to a second or two.")
+                    "Seconds from startedAt to completedAt: the outage that clients saw, to a second or two. Absent for an adoption, and if it isn't known.")
             Double rtoSeconds,
 
             @JsonPropertyDescription(
-                    "Bytes of WAL that only the old primary had. Absent as long as that isn't certain: after a failover until the old primary is back and has counted them.")
+                    "Bytes of WAL that only the old primary had. Absent as long as that isn't certain: after a failover, also inside a city, until the old primary itself is measured.")
             Long lostBytes,
 
             @JsonPropertyDescription(

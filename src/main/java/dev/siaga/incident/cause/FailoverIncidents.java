@@ -3,6 +3,7 @@ package dev.siaga.incident.cause;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
 import dev.siaga.incident.desk.CauseReporter;
+import dev.siaga.rules.failover.model.LastPrimary;
 import dev.siaga.rules.failover.model.Loss;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.incident.Affected;
@@ -49,8 +50,8 @@ public class FailoverIncidents {
             Function<PrimaryChange, Optional<String>> traceOf,
             Duration recoveryTime,
             Instant now) {
-        Function<PrimaryChange, Optional<Cause>> causeOf =
-                move -> cause(estate.key(), estate.self(), move, traceOf.apply(move), recoveryTime, now);
+        Function<PrimaryChange, Optional<Cause>> causeOf = move -> cause(
+                estate.key(), estate.self(), move, traceOf.apply(move).filter(_ -> !move.local()), recoveryTime, now);
         estate.memory()
                 .untilTheEnd(this, () -> tell(estate, newest, recorded, causeOf, now), () -> forget(estate.key()));
     }
@@ -61,14 +62,25 @@ public class FailoverIncidents {
             Function<PrimaryChange, Optional<String>> recorded,
             Function<PrimaryChange, Optional<Cause>> causeOf,
             Instant now) {
-        List<PrimaryChange> moves = estate.reading().moves();
+        List<PrimaryChange> moves = estate.reading().history(Integer.MAX_VALUE).stream()
+                .filter(move -> failover(estate.self(), move))
+                .toList();
         List<PrimaryChange> before = known.put(estate.key(), moves);
-        if (moves.equals(before)) {
+        // Only time makes an incident of a new primary whose commits still wait.
+        Optional<PrimaryChange> waiting = estate.reading()
+                .heldBy(estate.self())
+                .flatMap(held -> estate.reading().move(held.epoch()))
+                .filter(move -> move.completedAt().isEmpty());
+        if (moves.equals(before) && waiting.isEmpty()) {
             return;
         }
         forget(estate.key(), before, moves);
         String namespace = estate.key().namespace();
-        for (PrimaryChange move : moves.stream().limit(newest).toList()) {
+        List<PrimaryChange> due = estate.reading().history(newest).stream()
+                .filter(moves::contains)
+                .filter(move -> move.completedAt().isPresent() || waiting.equals(Optional.of(move)))
+                .toList();
+        for (PrimaryChange move : due) {
             String key = causeKey(estate.key(), move);
             recorded.apply(move)
                     .ifPresentOrElse(
@@ -112,26 +124,47 @@ public class FailoverIncidents {
             Optional<String> trace,
             Duration recoveryTime,
             Instant now) {
-        if (!failover(self, move) || move.completedAt().orElseThrow().plus(NEWS).isBefore(now)) {
+        if (!failover(self, move) || move.promotedAt().orElseThrow().plus(NEWS).isBefore(now)) {
             return Optional.empty();
         }
-        boolean late = move.took().orElseThrow().compareTo(recoveryTime) > 0;
+        boolean late = move.completedAt().isEmpty()
+                ? move.startedAt().plus(recoveryTime).isBefore(now)
+                : move.took().filter(time -> time.compareTo(recoveryTime) > 0).isPresent();
+        if (move.completedAt().isEmpty() && !late) {
+            return Optional.empty();
+        }
         return Optional.of(new Cause(
                         causeKey(estate, move),
-                        "The primary of %s moved from %s to %s".formatted(estate.policy(), from(move), move.to()),
+                        move.sameCity()
+                                ? "The primary of %s failed over inside %s".formatted(estate.policy(), move.to())
+                                : "The primary of %s moved from %s to %s"
+                                        .formatted(estate.policy(), from(move), move.to()),
                         summary(move, recoveryTime, late)
                                 + trace.map(id -> "; trace " + id).orElse(""),
                         late ? Severity.SEV1 : Severity.SEV2,
                         // The city that was lost is no primary any more: what is left is the row of a standby city.
-                        late ? Optional.empty() : Optional.of(Situation.ONE_STANDBY_CITY_DOWN),
+                        late || move.sameCity() ? Optional.empty() : Optional.of(Situation.ONE_STANDBY_CITY_DOWN),
                         new Affected(List.of(from(move)), List.of(), List.of(estate.policy())),
                         move.startedAt())
                 .traced(trace));
     }
 
-    /** An unplanned move to this city that has ended. */
+    /**
+     * An unplanned move to this city whose primary was seen. Inside an epoch every drain and rolling restart changes the
+     * member, so there it takes a loss.
+     */
     public static boolean failover(City self, PrimaryChange move) {
-        return move.failover() && move.completedAt().isPresent() && self.equals(move.to());
+        return move.failover()
+                && move.promotedAt().isPresent()
+                && self.equals(move.to())
+                && (!move.local() || move.lostSomething());
+    }
+
+    /** What wrote before: a city, or a member if the city is the same. */
+    private static String old(PrimaryChange move) {
+        return move.sameCity()
+                ? move.primaries().before().map(LastPrimary::member).orElse("the old primary")
+                : from(move);
     }
 
     private static String from(PrimaryChange move) {
@@ -139,7 +172,8 @@ public class FailoverIncidents {
     }
 
     static String causeKey(EstateKey estate, PrimaryChange move) {
-        return "failover/%s/%d".formatted(estate.policy(), move.epoch());
+        String ofEpoch = "failover/%s/%d".formatted(estate.policy(), move.epoch());
+        return move.local() ? ofEpoch + "/" + move.startedAt().getEpochSecond() : ofEpoch;
     }
 
     /** What the old primary alone had, once it has come back and told; one move always tells it in the same words. */
@@ -149,7 +183,7 @@ public class FailoverIncidents {
             PrimaryChange.Transactions lost = move.transactions().get();
             return Optional.of(
                     "%s alone had committed %d transactions%s: %s. Its WAL is kept; kubectl siaga lost --epoch %d lists them there"
-                            .formatted(from(move), lost.count(), whose(move), lost.rows(), move.epoch()));
+                            .formatted(old(move), lost.count(), whose(move), lost.rows(), move.epoch()));
         }
         if (!failover(self, move) || !move.reported()) {
             return Optional.empty();
@@ -158,18 +192,22 @@ public class FailoverIncidents {
                 switch (move.loss()) {
                     case Loss.Known(long bytes)
                     when bytes == 0 ->
-                        "%s came back: its WAL has nothing that the new primary lacks".formatted(from(move));
+                        "%s came back: its WAL has nothing that the new primary lacks".formatted(old(move));
                     case Loss.Known(long bytes) ->
                         "%s came back with %d bytes of WAL that only it had%s; they are lost: %s"
-                                .formatted(from(move), bytes, whose(move), committed(move));
+                                .formatted(old(move), bytes, whose(move), committed(move));
+                    case Loss.Unknown unknown
+                    when unknown.atMost().isEmpty() ->
+                        "%s came back, but its last primary could not be measured: what was lost stays unknown%s"
+                                .formatted(old(move), atLeast(unknown));
                     case Loss.Unknown unknown
                     when unknown.atLeast() == 0 ->
                         "%s came back, perhaps with WAL that only it had%s, at most %d bytes, %s; any such WAL is lost: %s"
-                                .formatted(from(move), whose(move), most(unknown), INEXACT, committed(move));
+                                .formatted(old(move), whose(move), most(unknown), INEXACT, committed(move));
                     case Loss.Unknown unknown ->
                         "%s came back with WAL that only it had%s, at least %d bytes and at most %d, %s; it is lost: %s"
                                 .formatted(
-                                        from(move),
+                                        old(move),
                                         whose(move),
                                         unknown.atLeast(),
                                         most(unknown),
@@ -193,27 +231,27 @@ public class FailoverIncidents {
     }
 
     private static String summary(PrimaryChange move, Duration recoveryTime, boolean late) {
-        return "%s; writes were possible again after %.1f s, %s the objective of %d s; %s; epoch %d"
-                .formatted(
-                        move.reason(),
-                        move.tookSeconds().orElseThrow(),
-                        late ? "beyond" : "within",
-                        recoveryTime.toSeconds(),
-                        lost(move),
-                        move.epoch());
+        String outage = move.tookSeconds()
+                .map(took -> "writes were possible again after %.1f s, %s the objective of %d s"
+                        .formatted(took, late ? "beyond" : "within", recoveryTime.toSeconds()))
+                .orElseGet(() -> late
+                        ? "the new primary runs, but clients could not commit within the objective of %d s"
+                                .formatted(recoveryTime.toSeconds())
+                        : "for how long writes stopped is unknown");
+        return "%s; %s; %s; epoch %d".formatted(move.reason(), outage, lost(move), move.epoch());
     }
 
     private static String lost(PrimaryChange move) {
-        if (move.synchronous() && !move.reported()) {
+        if (move.synchronous() && !move.reported() && move.loss().known().isEmpty()) {
             return "what was lost isn't known until %s is back: no acknowledged write, if replication was synchronous until the end"
-                    .formatted(from(move));
+                    .formatted(old(move));
         }
         return switch (move.loss()) {
             case Loss.Known(long bytes) -> "%d bytes were lost".formatted(bytes);
             case Loss.Unknown unknown ->
                 "what was lost isn't known until %s is back%s%s%s"
                         .formatted(
-                                from(move),
+                                old(move),
                                 unknown.within()
                                         .map(time -> ": at most what it acknowledged in its last %d s"
                                                 .formatted(time.toSeconds()))
@@ -222,7 +260,11 @@ public class FailoverIncidents {
                                         ? ", some %d bytes at the rate of before"
                                                 .formatted(unknown.atMost().getAsLong())
                                         : "",
-                                unknown.atLeast() > 0 ? " (at least %d bytes)".formatted(unknown.atLeast()) : "");
+                                atLeast(unknown));
         };
+    }
+
+    private static String atLeast(Loss.Unknown unknown) {
+        return unknown.atLeast() > 0 ? " (at least %d bytes)".formatted(unknown.atLeast()) : "";
     }
 }

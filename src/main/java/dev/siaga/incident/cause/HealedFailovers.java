@@ -37,8 +37,9 @@ class HealedFailovers {
         if (causes.judge(estate, "failovers", atRisk, healedAfter, Instant.MIN, now) != LastingCauses.Say.CALM) {
             return;
         }
-        estate.reading().moves().stream()
+        estate.reading().history(Integer.MAX_VALUE).stream()
                 .filter(PrimaryChange::failover)
+                .filter(move -> !move.local() || move.lostSomething())
                 // The end of a cause would replace a declaration that the API server hasn't taken yet.
                 .filter(move -> !FailoverIncidents.failover(estate.self(), move)
                         || failovers.nameOf(estate.key(), move).isPresent())

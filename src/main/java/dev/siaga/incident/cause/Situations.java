@@ -116,8 +116,9 @@ record Situations(
 
     /** Until when what begins in a city is told by the incident of the last failover, out of that city. */
     Instant toldByFailover(City city) {
-        return lastMove.filter(move -> move.failover() && move.from().equals(Optional.of(city)))
-                .map(move -> move.completedAt().orElse(move.startedAt()).plus(NEWS))
+        return lastMove.filter(move ->
+                        move.failover() && !move.sameCity() && move.from().equals(Optional.of(city)))
+                .map(move -> move.promotedAt().orElse(move.startedAt()).plus(NEWS))
                 .orElse(Instant.MIN);
     }
 

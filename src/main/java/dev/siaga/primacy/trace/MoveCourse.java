@@ -84,7 +84,9 @@ final class MoveCourse {
 
     /** An adoption comes from nowhere, and moves nothing. */
     private static Optional<PrimaryChange> latest(List<PrimaryChange> moves) {
-        return moves.stream().filter(move -> move.from().isPresent()).findFirst();
+        return moves.stream()
+                .filter(move -> move.from().isPresent() && !move.adoption())
+                .findFirst();
     }
 
     List<Told> follow(Sight sight, Context context) {
@@ -136,7 +138,7 @@ final class MoveCourse {
         if (trafficTold && sight.stage().isEmpty()) {
             settle(move.epoch());
         }
-        return there.map(l -> told(move, "traffic", move.completedAt().orElseThrow(), l.at())).stream()
+        return there.map(l -> told(move, "traffic", move.promotedAt().orElseThrow(), l.at())).stream()
                 .toList();
     }
 

@@ -73,7 +73,7 @@ public class MoveTraces {
     private static MoveCourse.Sight sight(EstateRuntime estate, Snapshot seen, RuleResult result) {
         boolean won = estate.reading().moves().stream()
                 .anyMatch(move -> move.epoch() == seen.permit().epoch()
-                        && move.completedAt().isEmpty()
+                        && move.promotedAt().isEmpty()
                         && move.to().equals(seen.self()));
         Optional<Instant> vacant = seen.quorum() instanceof Quorum.Reachable q
                         && q.holder().isEmpty()

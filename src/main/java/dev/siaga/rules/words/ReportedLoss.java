@@ -15,6 +15,7 @@ public record ReportedLoss(Kind kind, long bytesAtLeast, long bytesAtMost, doubl
         RANGE,
         /** Commits waited for other cities, and the old primary hasn't been measured. */
         NONE_EXPECTED,
+        /** Only {@code bytesAtLeast} is known, which may be zero. */
         UNKNOWN
     }
 }

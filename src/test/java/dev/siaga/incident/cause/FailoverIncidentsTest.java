@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateKey;
+import dev.siaga.rules.failover.model.LastPrimary;
 import dev.siaga.rules.failover.model.Loss;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.incident.Affected;
@@ -144,6 +145,56 @@ class FailoverIncidentsTest {
     }
 
     @Test
+    void a_city_that_wins_again_with_another_member_has_an_incident() {
+        Cause cause = cause("bandung", inBandung("HolderLost", Optional.of(NOON.plusSeconds(9)), unknown(0)), NOON)
+                .orElseThrow();
+
+        assertEquals("The primary of orders failed over inside bandung", cause.title());
+        assertEquals(Severity.SEV2, cause.severity());
+    }
+
+    @Test
+    void a_change_of_member_inside_an_epoch_has_one_when_it_is_known_to_have_lost_something() {
+        Optional<Instant> ended = Optional.of(NOON.plusSeconds(3));
+
+        assertEquals(Optional.empty(), cause("bandung", inBandung("LocalFailover", ended, unknown(0)), NOON));
+        assertEquals(
+                Optional.of(Severity.SEV2),
+                cause("bandung", inBandung("LocalFailover", ended, new Loss.Known(512)), NOON)
+                        .map(Cause::severity));
+    }
+
+    @Test
+    void a_new_primary_whose_commits_wait_beyond_the_recovery_time_is_a_sev1() {
+        PrimaryChange waiting = inBandung("HolderSealed", Optional.empty(), unknown(0));
+
+        assertEquals(Optional.empty(), cause("bandung", waiting, NOON.plusSeconds(20)));
+        assertEquals(
+                Optional.of(Severity.SEV1),
+                cause("bandung", waiting, NOON.plusSeconds(181)).map(Cause::severity));
+    }
+
+    private static PrimaryChange inBandung(String reason, Optional<Instant> completed, Loss loss) {
+        var bandung = new City("bandung");
+        var members = new PrimaryChange.Primaries(
+                Optional.of(new LastPrimary("a", 1)), Optional.empty(), Optional.empty(), Optional.empty(), false);
+        return new PrimaryChange(
+                5,
+                Optional.of(bandung),
+                bandung,
+                reason,
+                NOON,
+                completed,
+                loss,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                members.promoted(new LastPrimary("b", 2), NOON.plusSeconds(3)));
+    }
+
+    @Test
     void an_old_failover_is_not_told_after_a_restart() {
         assertEquals(
                 Optional.empty(),
@@ -209,7 +260,9 @@ class FailoverIncidentsTest {
                 lastCommit,
                 reported,
                 until,
-                Optional.empty());
+                Optional.empty(),
+                true,
+                PrimaryChange.Primaries.UNKNOWN);
     }
 
     private static Optional<Cause> cause(String self, PrimaryChange move, Instant now) {

@@ -64,7 +64,10 @@ class LineageIT extends FaultScenario {
 
         var anew = claims(old());
         assertTrue(claims.stream().noneMatch(anew::contains), "every claim of " + old() + " was made anew");
-        assertFalse(lastMove().divergedBytes() == null, () -> lastMove().toString());
+        // It is exact only if the operator saw where the old city's own timeline began.
+        assertFalse(
+                lastMove().divergedBytes() == null && lastMove().lostBytesAtLeast() == null,
+                () -> lastMove().toString());
         running().awaitSameRows(PATIENCE);
     }
 
@@ -173,7 +176,7 @@ class LineageIT extends FaultScenario {
     }
 
     private FailoverPolicyStatus.Move lastMove() {
-        return status(old()).orElseThrow().history().getFirst();
+        return History.moves(status(old())).getFirst();
     }
 
     private Set<String> claims(City city) {

@@ -53,7 +53,7 @@ class LostRowsIT extends FaultScenario {
                 .until(
                         "the lost transactions in the history",
                         PATIENCE,
-                        () -> status(old()).orElseThrow().history().getFirst().lostTransactions() != null);
+                        () -> History.moves(status(old())).getFirst().lostTransactions() != null);
         siaga("lost");
         var listed = new ObjectMapper().readTree(siaga("lost", "-o", "json"));
         Set<Long> xids = listed.path("transactions")

@@ -155,8 +155,7 @@ class QuorumFaultIT extends FaultScenario {
         lab().quorum().restore(snapshot);
 
         goesOn(holder, epoch, restored);
-        assertEquals(
-                holder.name(), status(holder).orElseThrow().history().getFirst().from(), "it is told as a failover");
+        assertEquals(holder.name(), History.moves(status(holder)).getFirst().from(), "it is told as a failover");
         running().policies().withdrawMove();
         tell("quorum-restored epochs=" + (running().policies().epoch() - epochBefore()));
     }

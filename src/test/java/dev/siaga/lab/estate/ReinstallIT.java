@@ -181,7 +181,7 @@ class ReinstallIT extends FaultScenario {
         lost.remove();
         lost.install(next);
         judge(scenario, next, data);
-        assertNull(status(next).orElseThrow().history().getFirst().lostBytes(), "nobody can know what was lost");
+        assertNull(History.moves(status(next)).getFirst().lostBytes(), "nobody can know what was lost");
     }
 
     private void assertWritersStayAwayWithoutQuorum(City city) {

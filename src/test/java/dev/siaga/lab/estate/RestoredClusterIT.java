@@ -47,7 +47,7 @@ class RestoredClusterIT extends FaultScenario {
         running().until(old() + " to be cloned", PATIENCE, () -> announces(old(), "Forked"));
         assertWhole("former-primary-restored", next);
         assertEquals(data.podsOf(List.of(old())), data.clonedSince());
-        assertEquals(0, status(next).orElseThrow().history().getFirst().lostBytes());
+        assertEquals(0, History.moves(status(next)).getFirst().lostBytes());
         assertEquals(List.of(), lost());
     }
 

@@ -42,7 +42,7 @@ class SwitchedOffIT extends WaitingCommitsScenario {
 
         var lost = lost().size();
         var told = ToldLoss.of(running().policies(), old());
-        var reason = status(seen.primary()).orElseThrow().history().getFirst().reason();
+        var reason = History.moves(status(seen.primary())).getFirst().reason();
         var fenced = reason.equals("HolderLost") && seen.handover().gapMillis() > 0;
         var claimTrue = told.agrees(diverged, lost);
         running()

@@ -177,7 +177,7 @@ class SynchronousIT extends WaitingCommitsScenario {
         assertEquals(List.of(), lost);
         assertEquals(
                 "HolderSealed",
-                status(primary).orElseThrow().history().getFirst().reason(),
+                History.moves(status(primary)).getFirst().reason(),
                 "a takeover that waits for the old primary's end has another reason");
     }
 }

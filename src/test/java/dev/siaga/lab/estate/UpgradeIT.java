@@ -109,9 +109,7 @@ class UpgradeIT extends FaultScenario {
     private Set<String> stored() {
         var stored = new TreeSet<String>();
         for (City city : City.ALL) {
-            status(city)
-                    .orElseThrow()
-                    .history()
+            History.moves(status(city))
                     .forEach(move -> stored.add("%s: epoch %d from %s to %s, %s"
                             .formatted(city, move.epoch(), move.from(), move.to(), move.reason())));
             for (Incident incident : new Incidents(lab()).in(city)) {

@@ -246,6 +246,8 @@ class MoveCourseTest {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                true,
+                PrimaryChange.Primaries.UNKNOWN);
     }
 }

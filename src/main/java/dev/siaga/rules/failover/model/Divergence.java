@@ -41,6 +41,23 @@ public record Divergence(long timeline, Lsn left, Lsn shown, Lsn end, Optional<I
         return better ? new Divergence(timeline, left, at, at, lastCommit) : this;
     }
 
+    /** Of a primary that had stopped at this position. */
+    public static Divergence at(long timeline, Lsn position, Lsn left) {
+        return position.opensSegment()
+                ? new Divergence(timeline, left, left, position.segment(), Optional.empty())
+                : new Divergence(timeline, left, position, position, Optional.empty());
+    }
+
+    /**
+     * Whether this is the end of the last primary's own WAL. A primary that ends before
+     * the fork has lost WAL that it had sent, as on an older volume.
+     */
+    public boolean isOf(Member.Running lastPrimary) {
+        return lastPrimary.timeline() == timeline
+                && at(timeline, lastPrimary.position(), left).end().equals(end)
+                && lastPrimary.position().compareTo(left) >= 0;
+    }
+
     /** Other members of the city than the furthest may show what it had when they lost it. */
     public static Divergence of(Member.Running furthest, List<Member> members, Lsn left) {
         List<Member.Running> alike = members.stream()

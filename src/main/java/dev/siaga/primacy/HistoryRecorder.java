@@ -1,0 +1,35 @@
+package dev.siaga.primacy;
+
+import dev.siaga.engine.Engine;
+import dev.siaga.estate.EstateRuntime;
+import dev.siaga.quorum.Moves;
+import jakarta.inject.Singleton;
+
+/** Keeps the history at the quorum up to date while this city holds the epoch. It runs beside the decisions, which must not wait for it. */
+@Singleton
+class HistoryRecorder {
+    private final Moves moves;
+    private final LossReport loss;
+
+    HistoryRecorder(Moves moves, Engine engine) {
+        this.moves = moves;
+        this.loss = new LossReport(engine, moves);
+    }
+
+    void record(EstateRuntime estate) {
+        estate.reading().heldBy(estate.self()).ifPresent(held -> {
+            moves.complete(estate, held.epoch());
+            moves.outages().record(estate);
+            loss.insideTheCity(estate, held.timelines());
+        });
+    }
+
+    /** Whether this city has won the epoch, and no commit is known to have been possible since. Frequent polls time the end of that. */
+    static boolean awaitsFirstCommit(EstateRuntime estate) {
+        return estate.reading()
+                .heldBy(estate.self())
+                .flatMap(held -> estate.reading().move(held.epoch()))
+                .filter(move -> move.completedAt().isEmpty())
+                .isPresent();
+    }
+}
