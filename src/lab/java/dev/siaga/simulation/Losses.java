@@ -53,6 +53,7 @@ final class Losses {
 
     void applied(Txn txn) {
         tolls.applied(txn);
+        tolls.untruth().ifPresent(estate.witness::violated);
     }
 
     /** I4, when another member is promoted than the one that wrote {@code current}, under the epoch {@code before}. */
@@ -63,6 +64,11 @@ final class Losses {
                         ? from.commonWith(new End(current, Long.MAX_VALUE)).lsn()
                         : current.begunAt;
         int lost = current.acknowledgedBeyond(common);
+        if (lost > 0) {
+            // The first epoch adopts a primary that was promoted under none.
+            tolls.lost(new Tolls.Lost(Math.max(1, before), win.epoch(), current, common, member.name));
+            tolls.untruth().ifPresent(estate.witness::violated);
+        }
         if (before == win.epoch() || lost == 0) {
             return;
         }
@@ -73,10 +79,6 @@ final class Losses {
         }
         estate.world.trace(
                 () -> lost + " acknowledged writes of timeline " + current.number + " beyond " + common + " are lost");
-        if (tolls.belittle(before, win.epoch())) {
-            estate.witness.violated("I4: the move to %s lost %d acknowledged writes and is told to have lost nothing"
-                    .formatted(member.city.name, lost));
-        }
         if (win.planned()) {
             estate.witness.violated(
                     "I4: the planned move to %s lost %d acknowledged writes".formatted(member.city.name, lost));

@@ -99,6 +99,7 @@ final class Operator {
         long turn = runtime().estate().timing().renewEvery().toNanos();
         process.every(turn, this::renew);
         process.spawn(this::reconciling);
+        process.spawn(() -> process.repeat(World.S, () -> leads, replica::recordHistory));
     }
 
     /** Ends as a crash does, and is started again. */

@@ -8,6 +8,9 @@ final class Timeline {
     final Timeline parent;
     final long begunAt;
     final String system;
+    /** The member that acknowledged its writes. */
+    String writer = "";
+
     private long[] ackedLsn = new long[64];
     private long[] ackedAt = new long[64];
     private boolean[] keeps = new boolean[64];
@@ -49,6 +52,11 @@ final class Timeline {
             }
         }
         return count;
+    }
+
+    /** How far the acknowledged writes go beyond a position. */
+    long acknowledgedBytesBeyond(long lsn) {
+        return Math.max(0, Arrays.stream(ackedLsn, 0, acked).max().orElse(0) - lsn);
     }
 
     /** Whether a write beyond a position was acknowledged that no failover may lose. */

@@ -144,6 +144,7 @@ final class Witness implements SimEtcd.Witness {
 
     /** I1 and I4 where commits wait for others: once another city has gone on, nothing of the old primary's is acknowledged any more. */
     void acknowledged(Postgres database, boolean alone) {
+        database.log.timeline().writer = database.member.name;
         if (!alone && current != database.log.timeline() && !wins.isEmpty()) {
             violated("I1: a write is acknowledged by %s on timeline %s, and the estate is on %s"
                     .formatted(database.member.name, database.log.timeline().number, current.number));
