@@ -5,8 +5,10 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A planned move that was asked for where the primary is: only its operator hands primacy over. */
 record Move(String policy, String to, String id) {
@@ -38,43 +40,78 @@ record Move(String policy, String to, String id) {
             return Optional.of("no city is primary as far as this one knows: see kubectl siaga status");
         }
         if (to.equals(status.holder())) {
-            return Optional.of(to + " is primary already");
+            return Optional.of(writable(status) ? to + " is primary already" : withoutWrites(status));
         }
         if (Boolean.TRUE.equals(policy.getSpec().paused())) {
             return Optional.of("the estate is paused, so no switchover can start: run kubectl siaga resume");
         }
         return leads(policy)
                 ? Optional.empty()
-                : Optional.of("the primary is %s: name that city's context with --context".formatted(status.holder()));
+                : Optional.of(
+                        (writable(status) ? "the primary is %s" : "%s has the primary role").formatted(status.holder())
+                                + ": name that city's context with --context");
     }
 
-    /** Waits until it is done, and tells each decision on the way; what was asked for stands when it isn't done in time. */
+    /** The role alone doesn't let clients write: the database may still start, and its commits may wait for standbys. */
+    private static boolean writable(FailoverPolicyStatus status) {
+        boolean outageLasts = Stream.ofNullable(status.history())
+                .flatMap(List::stream)
+                .limit(1)
+                .anyMatch(row -> row.completedAt() == null && row.rtoSeconds() == null);
+        boolean accepted = status.summary() == null
+                ? !"Invalid".equals(status.phase())
+                : status.summary().writer() != null;
+        return accepted && !outageLasts;
+    }
+
+    private static String withoutWrites(FailoverPolicyStatus status) {
+        return "%s has the primary role, but isn't seen to accept writes: see kubectl siaga status"
+                .formatted(status.holder());
+    }
+
+    /**
+     * Waits until clients can write again, and tells each decision on the way; what was asked for stands when it isn't done in time. A cancelled switchover
+     * is waited for too, because the old primary may have stopped.
+     */
     FailoverPolicyStatus await(Cluster cluster, Duration patience, Consumer<String> tell) {
         Instant end = Instant.now().plus(patience);
         String told = "";
-        while (Instant.now().isBefore(end)) {
+        while (true) {
             FailoverPolicyStatus status =
                     cluster.named(FailoverPolicy.class, policy).getStatus();
-            if (to.equals(status.holder())) {
+            boolean moved = to.equals(status.holder());
+            boolean cancelled = !moved && id.equals(status.switchoverId()) && status.holder() != null;
+            if (moved && writable(status)) {
                 return status;
             }
-            if (id.equals(status.switchoverId()) && status.holder() != null) {
+            if (cancelled && writable(status)) {
                 throw new Problem(
                         "the switchover to %s was cancelled, and %s is primary: see why with kubectl describe failoverpolicy %s -n %s, then ask again"
                                 .formatted(to, status.holder(), policy, cluster.namespace()));
             }
-            String now = Optional.ofNullable(status.lastDecision())
-                    .map(FailoverPolicyStatus.Decision::message)
-                    .orElse("");
+            String now = cancelled
+                    ? "the switchover was cancelled: waiting until %s accepts writes".formatted(status.holder())
+                    : Optional.ofNullable(status.lastDecision())
+                            .map(FailoverPolicyStatus.Decision::message)
+                            .orElse("");
+            if (!Instant.now().isBefore(end)) {
+                throw new Problem(
+                        moved || cancelled
+                                ? "the switchover to %s %s; after %d s %s"
+                                        .formatted(
+                                                to,
+                                                moved ? "isn't over" : "was cancelled",
+                                                patience.toSeconds(),
+                                                withoutWrites(status))
+                                : "%s is not primary after %d s; the request %s remains until it is carried out or cancelled: %s"
+                                        .formatted(to, patience.toSeconds(), id, now));
+            }
             if (!now.equals(told)) {
                 tell.accept(now);
                 told = now;
             }
             pause();
         }
-        throw new Problem(
-                "%s is not primary after %d s; the request %s remains until it is carried out or cancelled: %s"
-                        .formatted(to, patience.toSeconds(), id, told));
     }
 
     static void pause() {

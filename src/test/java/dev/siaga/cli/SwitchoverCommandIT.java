@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** A planned move is asked for at a real API server; what the operators would answer is written here. */
 class SwitchoverCommandIT extends TwoCities {
+    private static final String ENDED = "\"completedAt\": \"2026-11-20T11:00:57Z\", \"rtoSeconds\": 57";
+
     @Test
     void a_switchover_is_asked_for_where_the_primary_is_and_awaited() {
         var asked = ask();
@@ -40,6 +42,33 @@ class SwitchoverCommandIT extends TwoCities {
         Ran done = asked.join();
         assertEquals(1, done.code());
         assertTrue(done.err().contains("the switchover to bandung was cancelled, and jakarta is primary"), done.err());
+    }
+
+    @Test
+    void no_city_is_called_primary_until_clients_can_write_there() {
+        var moved = ask();
+        newestRow("\"to\": \"bandung\", \"reason\": \"SwitchedOver\"");
+        ends("bandung");
+        await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> !moved.isDone());
+        assertRefused("bandung has the primary role, but isn't seen to accept writes", "switchover", "--to", "bandung");
+
+        newestRow(ENDED);
+
+        assertEquals(0, moved.join().code());
+    }
+
+    @Test
+    void a_cancelled_one_is_waited_for_while_its_outage_lasts() {
+        var asked = ask();
+        newestRow("\"to\": \"jakarta\", \"reason\": \"SwitchoverCalledOff\"");
+        ends("jakarta");
+        await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> !asked.isDone());
+
+        newestRow(ENDED);
+
+        Ran done = asked.join();
+        assertTrue(done.out().contains("cancelled: waiting until jakarta accepts writes"), done.out());
+        assertTrue(done.err().contains("was cancelled, and jakarta is primary"), done.err());
     }
 
     @Test
@@ -70,8 +99,18 @@ class SwitchoverCommandIT extends TwoCities {
         var asked = CompletableFuture.supplyAsync(
                 () -> city.run("switchover", "--to", "bandung", "--context", "bandung,jakarta"));
         await().atMost(SOON)
+                .failFast(() -> assertNull(asked.getNow(null)))
                 .until(() -> city.policy("jakarta").getSpec().switchover(), now -> now != null && !now.equals(before));
         return asked;
+    }
+
+    private void newestRow(String fields) {
+        city.client()
+                .resource(city.policy("jakarta"))
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"status\": {\"history\": [{\"epoch\": 3, %s}]}}".formatted(fields));
     }
 
     private void ends(String holder) {
