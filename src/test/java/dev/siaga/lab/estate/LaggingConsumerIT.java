@@ -15,13 +15,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Somebody receives the primary's changes and doesn't apply them: a logical consumer, or a standby whose replay is paused. */
+/** Somebody receives the primary's changes and doesn't apply them: a logical consumer, or a standby whose replay is delayed. */
 @Tag("slow")
 class LaggingConsumerIT extends FaultScenario {
     /** As for any other switchover on a busy machine. */
     private static final Duration OUTAGE = Duration.ofSeconds(20);
 
     private static final Duration RTO = Duration.ofSeconds(60);
+    private static final String DELAY = "{\"postgresql\": {\"recovery_conf\": {\"recovery_min_apply_delay\": %s}}}";
     private static final String LOGIN = "{\"spec\": {\"patroni\": {\"postgresSecret\": %s}}}";
 
     @Test
@@ -78,44 +79,45 @@ class LaggingConsumerIT extends FaultScenario {
         assertFalse(announces(old(), "SwitchoverCalledOff"), "the old primary was said to go on");
     }
 
+    /** Patroni would end a pause of the replay in its next loop. */
     @Test
     @Order(3)
-    @Fault("replay-paused")
-    void a_city_whose_replay_is_paused_is_shown_as_lagging_and_is_not_read() throws Exception {
-        var paused = others().getFirst();
-        var members = running().estate().members(paused);
-        onEach(members, "SELECT pg_wal_replay_pause()");
+    @Fault("replay-delayed")
+    void a_city_whose_replay_is_delayed_is_shown_as_lagging_and_is_not_read() throws Exception {
+        var delayed = others().getFirst();
+        var members = running().estate().members(delayed);
+        configure(delayed, DELAY.formatted("\"1h\""));
         try {
             running()
                     .until(
                             "the level to say so",
                             PATIENCE,
                             () -> status(old()).orElseThrow().levelReasons().stream()
-                                    .anyMatch(reason -> reason.contains("replay of a standby in " + paused)));
+                                    .anyMatch(reason -> reason.contains("replay of a standby in " + delayed)));
             running()
                     .until(
                             "the condition to say so",
                             PATIENCE,
-                            () -> shown(paused).conditions().stream()
+                            () -> shown(delayed).conditions().stream()
                                     .anyMatch(condition -> condition.getReason().equals("ReplayBehind")));
             running().until("its readers to be led elsewhere", PATIENCE, () -> {
-                var led = running().estate().led(paused, "orders-ro");
+                var led = running().estate().led(delayed, "orders-ro");
                 return !led.isEmpty()
                         && members.stream().map(DatabaseMember::ip).noneMatch(led::contains);
             });
-            var shown = shown(paused);
+            var shown = shown(delayed);
             running()
                     .judges()
-                    .tell("replay-paused lag_bytes=%d lag_s=%d".formatted(shown.lagBytes(), shown.lagSeconds()));
+                    .tell("replay-delayed lag_bytes=%d lag_s=%d".formatted(shown.lagBytes(), shown.lagSeconds()));
             assertTrue(shown.lagBytes() > 0 && shown.lagSeconds() > 10, shown::toString);
         } finally {
-            onEach(members, "SELECT pg_wal_replay_resume()");
+            configure(delayed, DELAY.formatted("null"));
         }
         running()
                 .until(
                         "its lag to end",
                         PATIENCE,
-                        () -> shown(paused).conditions().stream()
+                        () -> shown(delayed).conditions().stream()
                                 .anyMatch(condition -> condition.getReason().equals("WithinRecoveryPoint")));
         assertNothingMoved();
     }
@@ -144,11 +146,5 @@ class LaggingConsumerIT extends FaultScenario {
                 .withName(city.name())
                 .get()
                 .getStatus();
-    }
-
-    private static void onEach(List<DatabaseMember> members, String sql) throws SQLException {
-        for (DatabaseMember member : members) {
-            Superuser.run(member, "orders", sql);
-        }
     }
 }

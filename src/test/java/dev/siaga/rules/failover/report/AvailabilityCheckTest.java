@@ -7,10 +7,10 @@ import static dev.siaga.rules.failover.Given.heartbeat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.siaga.rules.failover.model.FailoverConditions;
-import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.Given;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.words.Availability;
