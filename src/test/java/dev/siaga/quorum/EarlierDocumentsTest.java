@@ -1,5 +1,7 @@
 package dev.siaga.quorum;
 
+import dev.siaga.rules.failover.model.FailoverConditions;
+
 import static dev.siaga.estate.GivenEstate.BANDUNG;
 import static dev.siaga.estate.GivenEstate.JAKARTA;
 import static dev.siaga.estate.GivenEstate.reading;
@@ -70,6 +72,15 @@ class EarlierDocumentsTest {
         assertEquals(Optional.of(Duration.ofSeconds(20)), move.took());
         assertEquals(Optional.of(Instant.parse("2026-01-20T12:00:00Z")), move.divergedUntil());
         assertEquals(Optional.empty(), read.unreadable());
+    }
+
+    @Test
+    void a_record_without_conditions_has_none_and_one_with_them_keeps_them() {
+        EpochRecord earlier = reading(earlier()).epoch().orElseThrow();
+        EpochRecord now = earlier.with(new FailoverConditions(Optional.of("Patroni is paused"), new Lsn(950), true));
+
+        assertEquals(FailoverConditions.NONE, earlier.conditions());
+        assertEquals(Optional.of(now), QuorumParser.epoch(QuorumDocuments.epoch(now)));
     }
 
     @Test

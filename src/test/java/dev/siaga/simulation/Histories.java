@@ -1,5 +1,7 @@
 package dev.siaga.simulation;
 
+import java.util.function.Predicate;
+
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.model.Estate;
@@ -34,6 +36,35 @@ final class Histories {
                     && !drawn.operatorsOnly()
                     && !drawn.alwaysWaitForFence();
         });
+    }
+
+    /** The first estate of three cities that is as wanted, and whose policy permits no loss beyond the RPO. */
+    static SimEstate first(Estate.Commits commits, SimEngine engine, Mutant mutant, Predicate<Scenario> wanted) {
+        return LongStream.iterate(1, seed -> seed + 1)
+                .mapToObj(seed -> new SimEstate(seed, 3, commits, engine, mutant, null))
+                .filter(drawn -> drawn.scenario.onRpoBreach() == Estate.OnRpoBreach.HOLD && !drawn.scenario.operatorsOnly())
+                .filter(drawn -> drawn.scenario.failback() == Estate.Failback.MANUAL && wanted.test(drawn.scenario))
+                .findFirst().orElseThrow();
+    }
+
+    /** Goes on until the estate has been at rest for longer than its RPO, and returns the primary city. */
+    static SimCity atRest(SimEstate estate) {
+        History.settle(estate, 60 * World.S, "the estate was not adopted");
+        pass(estate, 30);
+        return estate.witness.accepting().getFirst().city;
+    }
+
+    static Runnable strike(SimEstate estate, Fault fault, SimCity city) {
+        return new Breakage(estate).of(fault, city).orElseThrow();
+    }
+
+    static void assertBreaks(String invariant, SimEstate estate) {
+        String why = estate.world.failure().orElseThrow().getMessage();
+        assertTrue(why.startsWith(invariant), why);
+    }
+
+    static void assertDecided(String decision, SimEstate estate) {
+        assertTrue(estate.witness.decisions().contains(decision), estate.witness.decisions()::toString);
     }
 
     static void pass(SimEstate estate, int seconds) {

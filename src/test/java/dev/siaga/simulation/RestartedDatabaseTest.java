@@ -1,5 +1,7 @@
 package dev.siaga.simulation;
 
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -56,6 +58,28 @@ class RestartedDatabaseTest {
         assertLosesNothing(estate);
         assertTrue(estate.witness.decisions().contains("StepDown/OlderData"), estate.witness.decisions()::toString);
         assertNotEquals(old.city, estate.witness.holder().orElseThrow().city());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ALONE, false", "ALONE, true", "WAIT, true"})
+    void it_does_so_in_both_replication_modes_and_in_a_pause(Estate.Commits commits, boolean paused) {
+        SimEstate estate = Histories.first(commits, SimEngine.PATRONI, Mutant.NONE, _ -> true);
+        SimCity old = Histories.atRest(estate);
+        Timeline.End snapshot = snapshotBeforeMoreCommits(estate);
+        estate.cities.forEach(city -> estate.policyIn(city, estate.scenario.policy(Optional.empty(), paused, false)));
+        Timeline.End before = estate.witness.accepting().getFirst().database.log;
+Histories.pass(estate, 5);
+
+        old.members.forEach(member -> member.database.crash());
+        Restarts.restore(old, snapshot);
+        Histories.pass(estate, 60);
+
+        Histories.assertDecided("StepDown/OlderData", estate);
+        assertTrue(estate.witness.accepting().stream().noneMatch(member -> member.city == old));
+        estate.cities.forEach(city -> estate.policyIn(city, estate.scenario.policy(Optional.empty(), false, false)));
+        History.settle(estate, 300 * World.S, "no city went on");
+        assertEquals(Optional.empty(), estate.world.failure());
+        assertTrue(before.prefixOf(estate.witness.accepting().getFirst().database.log));
     }
 
     /** One standby city alone has the last commits. It restarts just as the primary's city loses power. */

@@ -1,5 +1,7 @@
 package dev.siaga.rules.failover.standby;
 
+import dev.siaga.rules.failover.eligibility.OlderData;
+
 import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -76,7 +78,7 @@ public final class UpstreamDown {
                 || next instanceof FailoverDecision.Reclone && !(s.permit().lastKnown() instanceof Permit.Recloning);
         boolean unproven = holder != null
                 && q.epoch()
-                        .filter(last -> !SystemIdMismatch.counts(last, holder))
+                        .filter(last -> !showsEstate(last, holder))
                         .isPresent();
         return risks && unproven && hasData(s) ? awaited(Reason.AWAITING_NEW_PRIMARY, h.city()) : next;
     }
@@ -93,8 +95,13 @@ public final class UpstreamDown {
         return s.permit() instanceof Permit.Standby
                 && !last.city().equals(s.self())
                 && last.successor().isEmpty()
-                && (upstream == null ? q.holder().isEmpty() : !SystemIdMismatch.counts(last, upstream))
+                && (upstream == null ? q.holder().isEmpty() : !showsEstate(last, upstream))
                 && hasData(s);
+    }
+
+    /** A standby would be rewound to older data, and lose the writes that only it still has. */
+    private static boolean showsEstate(EpochRecord last, Heartbeat holder) {
+        return SystemIdMismatch.counts(last, holder) && !OlderData.reportedBy(holder, last);
     }
 
     /** A member that doesn't run may have it too. */

@@ -97,11 +97,11 @@ public final class SyncStandbySelection {
     }
 
     /**
-     * What a city that stands by changes, so that it is ready. In a planned move it keeps the names that it has: another member of the old city is
+     * What a city that stands by changes, so that it is ready. While no primary runs it keeps the names that it has: another member of the old city is
      * told as its leader only while the primary is stopped, and each change keeps Patroni busy for a second while no city writes.
      */
     public static Optional<FailoverDecision> standingBy(Snapshot s, Reachable q) {
-        boolean moving = q.epoch().flatMap(EpochRecord::successor).isPresent();
+        boolean moving = q.epoch().flatMap(EpochRecord::successor).isPresent() || q.holderLacksPrimary();
         return s.observation()
                 .settings()
                 .map(Observation.Settings::awaited)

@@ -1,0 +1,74 @@
+package dev.siaga.simulation;
+
+import java.util.Optional;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.siaga.rules.failover.model.Estate;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static dev.siaga.simulation.Histories.assertBreaks;
+import static dev.siaga.simulation.Histories.assertDecided;
+import static dev.siaga.simulation.Histories.atRest;
+import static dev.siaga.simulation.Histories.pass;
+import static dev.siaga.simulation.Histories.strike;
+
+/** A synchronous primary that stops cleanly, or that nobody can reach, is replaced without a loss and without a human. */
+class SynchronousHandOverTest {
+    @ParameterizedTest
+    @CsvSource({"LOCAL_SWITCHOVER, 2", "LOCAL_SWITCHOVER, 3", "POD_DELETED, 2", "POD_DELETED, 3"})
+    void a_member_of_the_same_city_takes_over_within_seconds(Fault fault, int members) {
+        SimEstate estate = Histories.first(Estate.Commits.WAIT, SimEngine.PATRONI, Mutant.NONE, drawn -> drawn.members() == members);
+        SimCity city = Histories.inStep(estate);
+        pass(estate, 30);
+
+        strike(estate, fault, city);
+        String candidate = city.kube.candidate;
+        pass(estate, 10);
+
+        assertEquals(Optional.empty(), estate.world.failure());
+        assertTrue(estate.world.now() - estate.lastWrite < World.S, "commits are acknowledged again");
+        Member primary = estate.witness.accepting().getFirst();
+        assertEquals(city, primary.city);
+        assertTrue(candidate.isEmpty() || candidate.equals(primary.name), primary.name);
+        assertEquals(0, estate.witness.losses.writes);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_city_that_no_standby_can_reach_hands_over(SimEngine engine) {
+        SimEstate estate = Histories.first(Estate.Commits.WAIT, engine, Mutant.NONE, _ -> true);
+        SimCity old = Histories.inStep(estate);
+        pass(estate, 30);
+
+        strike(estate, Fault.BALANCER_DOWN, old);
+        pass(estate, 120);
+
+        assertDecided("StepDown/PrimaryUnreachable", estate);
+        assertReplacedWithoutLoss(estate, old);
+    }
+
+    @Test
+    void wal_that_was_never_acknowledged_does_not_count_against_the_rpo() {
+        SimEstate estate = Histories.first(Estate.Commits.WAIT, SimEngine.PATRONI, Mutant.NONE, _ -> true);
+        SimCity old = Histories.inStep(estate);
+
+        Arrays.fill(estate.starved, true);
+        pass(estate, 40);
+        old.power(false);
+        Arrays.fill(estate.starved, false);
+        pass(estate, 60);
+
+        assertReplacedWithoutLoss(estate, old);
+    }
+
+    private static void assertReplacedWithoutLoss(SimEstate estate, SimCity old) {
+        assertEquals(Optional.empty(), estate.world.failure());
+        assertNotEquals(old, estate.witness.accepting().getFirst().city);
+        assertTrue(estate.world.now() - estate.lastWrite < 2 * World.S, "commits are acknowledged again");
+        assertEquals(0, estate.witness.losses.writes);
+    }
+}
