@@ -62,9 +62,12 @@ final class PauseAndDryRunFilter {
         };
     }
 
-    /** The city has won with a member that Patroni won't promote. It can name another one only in the next epoch. */
+    /**
+     * The permit names a member that Patroni won't promote, and another one can be named only in the next epoch. An old
+     * primary must run for that, because no other city reports its WAL in a pause.
+     */
     private static boolean namedInVain(Snapshot s) {
-        return s.lastPrimary().isEmpty() && s.passedOver().isPresent();
+        return s.passedOver().filter(named -> s.lastPrimary().isEmpty() || s.observation().runs(named)).isPresent();
     }
 
     private static boolean changes(FailoverDecision decision) {
