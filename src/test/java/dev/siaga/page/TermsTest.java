@@ -1,7 +1,9 @@
 package dev.siaga.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.rules.failover.model.OutageCause;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.incident.Phase;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page shows English where a translation is missing. These tests fail instead. */
@@ -49,6 +52,12 @@ class TermsTest {
                         .filter(key -> !known.contains(key))
                         .toList(),
                 REMEDY);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void every_cause_of_an_outage_has_a_text(OutageCause cause) throws IOException {
+        assertTrue(keys("terms/id").contains("reason." + cause.word()), REMEDY);
     }
 
     @Test
