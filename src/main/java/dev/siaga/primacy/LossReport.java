@@ -98,8 +98,7 @@ final class LossReport {
                 timelines
                         .leftAfter(move.epoch() - 1)
                         .filter(fork -> fork.epoch() == move.epoch())
-                        .flatMap(fork ->
-                                byTag(estate, move.primaries().before(), fork).or(() -> atTheElection(move, fork)))
+                        .flatMap(fork -> byTag(estate, replaced(move), fork).or(() -> atTheElection(move, fork)))
                         .ifPresent(divergence -> moves.measured(estate, move.epoch(), divergence));
             }
         }
@@ -111,6 +110,11 @@ final class LossReport {
                                 .ifPresent(exact -> moves.outages().measured(estate, fork, exact.atLeast())));
             }
         }
+    }
+
+    /** A member that goes on always ends at the fork, also on an older volume. So its tag proves nothing. */
+    private static Optional<LastPrimary> replaced(PrimaryChange move) {
+        return move.primaries().before().filter(_ -> move.primaries().changed());
     }
 
     private Optional<Divergence> byTag(EstateRuntime estate, Optional<LastPrimary> old, TimelineHistory.Branch fork) {

@@ -108,10 +108,12 @@ record MoveOpening(EstateRuntime estate, QuorumReading seen, long epoch, String 
                 false);
     }
 
+    /** It may be on an older volume. A quorum that has lost data can't show that it isn't. */
     private boolean hasAllThatWasReported(Member.Running member) {
-        return seen.lastOf(estate.self())
-                .filter(last -> last.position().aheadOf(member.position()) > 0)
-                .isEmpty();
+        return !is(Reason.QUORUM_WIPED)
+                && seen.lastOf(estate.self())
+                        .filter(last -> last.position().aheadOf(member.position()) == 0)
+                        .isPresent();
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.siaga.fence;
 
-
 import static dev.siaga.fence.GuardedCity.ALLOWED;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -117,8 +116,14 @@ class ConfigurationAdmissionIT {
     @EnumSource
     void anOldPrimaryCityMayBeRepairedButNotInitializedOrTakenOutOfStandby(Lock lock) {
         Permit.Primary permit = holdPrimacy(lock);
-        var paused = city.admin().resource(lock.object(GuardedCity.metadata("paused-config", Map.of("config", "{\"pause\":true}", "initialize", "7")))).create();
-        var standby = city.admin().resource(lock.object(GuardedCity.metadata("standby-config", Map.of("config", "{\"\\u0073tandby_cluster\":{\"host\":\"a\"}}")))).create();
+        var paused = city.admin()
+                .resource(lock.object(
+                        GuardedCity.metadata("paused-config", Map.of("config", "{\"pause\":true}", "initialize", "7"))))
+                .create();
+        var standby = city.admin()
+                .resource(lock.object(GuardedCity.metadata(
+                        "standby-config", Map.of("config", "{\"\\u0073tandby_cluster\":{\"host\":\"a\"}}"))))
+                .create();
         try {
             city.permit(new Permit.Primary(permit.epoch(), permit.until(), true));
             city.awaitVerdict(STANDBY, lock, Map.of("config", "{}"));
@@ -127,7 +132,8 @@ class ConfigurationAdmissionIT {
             GuardedCity.assertVerdict(STANDBY, city.updated(paused, Map.of("initialize", "")));
             GuardedCity.assertVerdict(STANDBY, city.updated(standby, Map.of("config", "{}")));
         } finally {
-            Stream.of(paused, standby).forEach(stored -> city.admin().resource(stored).delete());
+            Stream.of(paused, standby)
+                    .forEach(stored -> city.admin().resource(stored).delete());
         }
     }
 

@@ -97,6 +97,19 @@ class LossReportTest {
     }
 
     @Test
+    void afterTheQuorumLostDataNothingShowsThatTheOldPrimaryHasAllItsWal() {
+        jakarta.shows(3, replica("a", 200), replica("b", 200));
+        jakarta.killedAt("a", 200);
+        jakarta.wins(2, "QuorumWiped");
+        jakarta.forkedAt(200);
+
+        jakarta.shows(3, primary("a", 2), replica("b", 200));
+
+        assertFalse(newest().failover());
+        assertEquals(OptionalLong.empty(), newest().loss().known());
+    }
+
+    @Test
     void aCityThatWinsAgainAndPromotesAnotherMemberHasAFailoverWithWhatThatOneLacked() {
         jakarta.shows(3, replica("a", 700), replica("b", 200));
         jakarta.wins(2, "HolderLost");

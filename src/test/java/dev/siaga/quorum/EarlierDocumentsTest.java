@@ -1,7 +1,5 @@
 package dev.siaga.quorum;
 
-import dev.siaga.rules.failover.model.FailoverConditions;
-
 import static dev.siaga.estate.GivenEstate.BANDUNG;
 import static dev.siaga.estate.GivenEstate.JAKARTA;
 import static dev.siaga.estate.GivenEstate.reading;
@@ -14,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Loss;
 import dev.siaga.rules.failover.model.Lsn;

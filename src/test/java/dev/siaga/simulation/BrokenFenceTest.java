@@ -1,20 +1,21 @@
 package dev.siaga.simulation;
 
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import dev.siaga.rules.failover.model.Estate;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static dev.siaga.simulation.Histories.assertBreaks;
 import static dev.siaga.simulation.Histories.assertDecided;
 import static dev.siaga.simulation.Histories.atRest;
 import static dev.siaga.simulation.Histories.pass;
 import static dev.siaga.simulation.Histories.strike;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.rules.failover.model.Estate;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The primary city's fence is known not to work. Then the city is cut off, and its operators die. */
 class BrokenFenceTest {

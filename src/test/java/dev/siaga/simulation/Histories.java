@@ -1,12 +1,11 @@
 package dev.siaga.simulation;
 
-import java.util.function.Predicate;
-
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.model.Estate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -42,9 +41,11 @@ final class Histories {
     static SimEstate first(Estate.Commits commits, SimEngine engine, Mutant mutant, Predicate<Scenario> wanted) {
         return LongStream.iterate(1, seed -> seed + 1)
                 .mapToObj(seed -> new SimEstate(seed, 3, commits, engine, mutant, null))
-                .filter(drawn -> drawn.scenario.onRpoBreach() == Estate.OnRpoBreach.HOLD && !drawn.scenario.operatorsOnly())
+                .filter(drawn ->
+                        drawn.scenario.onRpoBreach() == Estate.OnRpoBreach.HOLD && !drawn.scenario.operatorsOnly())
                 .filter(drawn -> drawn.scenario.failback() == Estate.Failback.MANUAL && wanted.test(drawn.scenario))
-                .findFirst().orElseThrow();
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Goes on until the estate has been at rest for longer than its RPO, and returns the primary city. */

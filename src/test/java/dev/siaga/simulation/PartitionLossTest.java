@@ -1,19 +1,20 @@
 package dev.siaga.simulation;
 
-import java.util.Optional;
-import java.util.Arrays;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import dev.siaga.rules.failover.model.Estate;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static dev.siaga.simulation.Histories.assertBreaks;
 import static dev.siaga.simulation.Histories.assertDecided;
 import static dev.siaga.simulation.Histories.atRest;
 import static dev.siaga.simulation.Histories.pass;
 import static dev.siaga.simulation.Histories.strike;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.rules.failover.model.Estate;
+import java.util.Arrays;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** With the default timeouts and the default RPO. The simulation compares each loss with the RPO by the clients' times. */
 class PartitionLossTest {
@@ -29,7 +30,8 @@ class PartitionLossTest {
     }
 
     @Test
-void the_permit_alone_lasts_too_long() { SimEstate estate = withDefaults(SimEngine.PATRONI, Mutant.NO_RPO_LIMIT);
+    void the_permit_alone_lasts_too_long() {
+        SimEstate estate = withDefaults(SimEngine.PATRONI, Mutant.NO_RPO_LIMIT);
         cutOffAfterLag(estate, 0);
 
         assertBreaks("I4:", estate);
@@ -83,7 +85,11 @@ void the_permit_alone_lasts_too_long() { SimEstate estate = withDefaults(SimEngi
     }
 
     private static SimEstate withDefaults(SimEngine engine, Mutant mutant) {
-        return Histories.first(Estate.Commits.ALONE, engine, mutant, drawn -> drawn.timing().lease().toSeconds() == 15);
+        return Histories.first(
+                Estate.Commits.ALONE,
+                engine,
+                mutant,
+                drawn -> drawn.timing().lease().toSeconds() == 15);
     }
 
     private static SimCity cutOffAfterLag(SimEstate estate, int seconds) {

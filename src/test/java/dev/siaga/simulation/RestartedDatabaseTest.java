@@ -1,7 +1,5 @@
 package dev.siaga.simulation;
 
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A database that starts again may show less WAL than it had. Its city must not win over one that has more. */
@@ -68,7 +67,7 @@ class RestartedDatabaseTest {
         Timeline.End snapshot = snapshotBeforeMoreCommits(estate);
         estate.cities.forEach(city -> estate.policyIn(city, estate.scenario.policy(Optional.empty(), paused, false)));
         Timeline.End before = estate.witness.accepting().getFirst().database.log;
-Histories.pass(estate, 5);
+        Histories.pass(estate, 5);
 
         old.members.forEach(member -> member.database.crash());
         Restarts.restore(old, snapshot);

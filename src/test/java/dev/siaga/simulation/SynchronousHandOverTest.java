@@ -1,27 +1,27 @@
 package dev.siaga.simulation;
 
-import java.util.Optional;
-import java.util.Arrays;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.siaga.rules.failover.model.Estate;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static dev.siaga.simulation.Histories.assertBreaks;
 import static dev.siaga.simulation.Histories.assertDecided;
-import static dev.siaga.simulation.Histories.atRest;
 import static dev.siaga.simulation.Histories.pass;
 import static dev.siaga.simulation.Histories.strike;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.rules.failover.model.Estate;
+import java.util.Arrays;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A synchronous primary that stops cleanly, or that nobody can reach, is replaced without a loss and without a human. */
 class SynchronousHandOverTest {
     @ParameterizedTest
     @CsvSource({"LOCAL_SWITCHOVER, 2", "LOCAL_SWITCHOVER, 3", "POD_DELETED, 2", "POD_DELETED, 3"})
     void a_member_of_the_same_city_takes_over_within_seconds(Fault fault, int members) {
-        SimEstate estate = Histories.first(Estate.Commits.WAIT, SimEngine.PATRONI, Mutant.NONE, drawn -> drawn.members() == members);
+        SimEstate estate = Histories.first(
+                Estate.Commits.WAIT, SimEngine.PATRONI, Mutant.NONE, drawn -> drawn.members() == members);
         SimCity city = Histories.inStep(estate);
         pass(estate, 30);
 

@@ -67,7 +67,9 @@ final class PauseAndDryRunFilter {
      * primary must run for that, because no other city reports its WAL in a pause.
      */
     private static boolean namedInVain(Snapshot s) {
-        return s.passedOver().filter(named -> s.lastPrimary().isEmpty() || s.observation().runs(named)).isPresent();
+        return s.passedOver()
+                .filter(named -> s.lastPrimary().isEmpty() || s.observation().runs(named))
+                .isPresent();
     }
 
     private static boolean changes(FailoverDecision decision) {

@@ -38,7 +38,10 @@ public final class OlderData {
 
     /** Whether the primary city's heartbeat says that it has found older data. Its primary runs for a moment longer. */
     public static boolean reportedBy(Heartbeat holder, EpochRecord last) {
-        return holder.role() == Heartbeat.Role.PRIMARY && holder.standing().failedAsPrimary() && reportedAsPrimary(last) && holder.position().compareTo(last.position()) < 0;
+        return holder.role() == Heartbeat.Role.PRIMARY
+                && holder.standing().failedAsPrimary()
+                && reportedAsPrimary(last)
+                && holder.position().compareTo(last.position()) < 0;
     }
 
     /** What a city received before it won doesn't count: that may end in half a record, which a promotion drops. */

@@ -1,7 +1,6 @@
 package dev.siaga.rules.failover.report;
 
 import dev.siaga.rules.failover.eligibility.OlderData;
-
 import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -51,7 +50,10 @@ public final class Writers {
 
     private static boolean doubtedThere(EpochRecord last, Map<City, Heartbeat> heartbeats, Observation own) {
         Heartbeat holder = heartbeats.get(last.city());
-        return holder != null && (OlderData.reportedBy(holder, last) || !SystemIdMismatch.counts(last, holder) && (holder.role() == Heartbeat.Role.PRIMARY || streamHasEnded(own)));
+        return holder != null
+                && (OlderData.reportedBy(holder, last)
+                        || !SystemIdMismatch.counts(last, holder)
+                                && (holder.role() == Heartbeat.Role.PRIMARY || streamHasEnded(own)));
     }
 
     /**

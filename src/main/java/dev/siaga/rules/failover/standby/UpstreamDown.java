@@ -1,7 +1,6 @@
 package dev.siaga.rules.failover.standby;
 
 import dev.siaga.rules.failover.eligibility.OlderData;
-
 import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -77,9 +76,7 @@ public final class UpstreamDown {
         boolean risks = next instanceof FailoverDecision.Follow
                 || next instanceof FailoverDecision.Reclone && !(s.permit().lastKnown() instanceof Permit.Recloning);
         boolean unproven = holder != null
-                && q.epoch()
-                        .filter(last -> !showsEstate(last, holder))
-                        .isPresent();
+                && q.epoch().filter(last -> !showsEstate(last, holder)).isPresent();
         return risks && unproven && hasData(s) ? awaited(Reason.AWAITING_NEW_PRIMARY, h.city()) : next;
     }
 

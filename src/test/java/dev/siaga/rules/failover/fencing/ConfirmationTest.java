@@ -1,26 +1,28 @@
 package dev.siaga.rules.failover.fencing;
 
-import java.util.Optional;
-import java.util.List;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import dev.siaga.rules.failover.Given;
-import dev.siaga.rules.failover.model.FailoverDecision;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.siaga.rules.failover.FailoverDecider;
-import dev.siaga.simulation.Altered;
-import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.Given;
 import dev.siaga.rules.failover.model.FailoverConditions;
+import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Lsn;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.report.BlockedOnHuman;
 import dev.siaga.rules.failover.report.Forecast;
+import dev.siaga.simulation.Altered;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** Jakarta held epoch 1 with a paused Patroni, and has been gone for an hour. */
 class ConfirmationTest {
     private final Given bandung = Given.in(Given.BANDUNG)
-            .record(Given.record(1, Given.JAKARTA).with(new FailoverConditions(Optional.of("Patroni is paused"), Lsn.ZERO, false)))
+            .record(Given.record(1, Given.JAKARTA)
+                    .with(new FailoverConditions(Optional.of("Patroni is paused"), Lsn.ZERO, false)))
             .holderGone(Duration.ofHours(1));
 
     @Test
@@ -34,7 +36,8 @@ class ConfirmationTest {
 
     @Test
     void so_it_does_when_the_policy_accepts_any_loss() {
-        assertEquals(Reason.FENCE_UNCONFIRMED, bandung.promotingOnBreach().decision().reason());
+        assertEquals(
+                Reason.FENCE_UNCONFIRMED, bandung.promotingOnBreach().decision().reason());
     }
 
     @Test
@@ -45,17 +48,21 @@ class ConfirmationTest {
 
     @Test
     void the_report_of_the_old_city_is_enough() {
-        assertNotEquals(Reason.FENCE_UNCONFIRMED, bandung.heartbeat(Given.fenced(Given.JAKARTA, 1)).decision().reason());
+        assertNotEquals(
+                Reason.FENCE_UNCONFIRMED,
+                bandung.heartbeat(Given.fenced(Given.JAKARTA, 1)).decision().reason());
     }
 
     @Test
     void the_forecast_promises_no_failover() {
         Forecast forecast = Forecast.of(bandung.snapshot()).getFirst();
 
-        assertEquals(List.of(Optional.empty(), Reason.FENCE_UNCONFIRMED), List.of(forecast.successor(), forecast.reason()));
+        assertEquals(
+                List.of(Optional.empty(), Reason.FENCE_UNCONFIRMED), List.of(forecast.successor(), forecast.reason()));
     }
 
     private FailoverDecision confirming(long epoch) {
-        return FailoverDecider.decide(new Altered(bandung.snapshot()).confirmingStopOf(epoch).snapshot());
+        return FailoverDecider.decide(
+                new Altered(bandung.snapshot()).confirmingStopOf(epoch).snapshot());
     }
 }
