@@ -7,7 +7,6 @@ import dev.siaga.lab.LabMain;
 import dev.siaga.lab.Layout;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
-import dev.siaga.lab.maker.CloudNativePg;
 import dev.siaga.lab.maker.Maker;
 import dev.siaga.rules.words.Longer;
 import java.nio.file.Path;
@@ -65,7 +64,7 @@ public final class DemoMain {
                 .findFirst()
                 .map(Maker::named)
                 .orElse(Maker.MANIFESTS);
-        try (var running = RunningEstate.start(Path.of(args[0]), layout(words, maker), maker, progress)) {
+        try (var running = RunningEstate.start(Path.of(args[0]), layout(words), maker, progress)) {
             try (var _ = new Narrator(running, progress)) {
                 met = new DemoMain(running, progress).powerCut();
             }
@@ -76,10 +75,9 @@ public final class DemoMain {
         return met;
     }
 
-    /** With CloudNativePG each instance has a JVM of its own for the agent, so two processors have no room for a second operator. */
-    private static Layout layout(List<String> words, Maker maker) {
-        var layout = words.contains("2") ? Layout.TWO : Layout.THREE;
-        return maker instanceof CloudNativePg ? layout.withOperators(1) : layout;
+    /** One operator in each city: six JVMs beside three clusters starve two processors, so that permits expire. */
+    private static Layout layout(List<String> words) {
+        return (words.contains("2") ? Layout.TWO : Layout.THREE).withOperators(1);
     }
 
     private boolean powerCut() throws Exception {
@@ -87,7 +85,13 @@ public final class DemoMain {
                 "some load",
                 PATIENCE,
                 () -> running.judges().journal(clients.getFirst()).acknowledged() > 250);
-        var old = running.estate().primary().orElseThrow();
+        var old = running.estate().awaitPrimary();
+        if (!old.city().equals(LOST)) {
+            var verdict = new Verdict("power-cut")
+                    .expect("primary before the power cut", "primary", old.city(), LOST.name(), false);
+            expectNone(verdict, unplannedOutage(Instant.now())).print();
+            return false;
+        }
         memory = Footprint.mebibytes();
         var oldData = Divergence.dataFolder(running, old);
         progress.say("POWER CUT: every process of " + LOST + " dies now, under load");
@@ -125,13 +129,22 @@ public final class DemoMain {
         for (City city : running.lab().everyCity()) {
             var journal = running.judges().journal(city);
             var outage = journal.outage(journal.commits().getFirst(), cut);
-            if (clients.contains(city)) {
-                outage = outage.plus(
-                        journal.outage(cut.plus(journal.recoveryAfter(cut).orElseThrow()), end));
+            var recovery = journal.recoveryAfter(cut).filter(_ -> clients.contains(city));
+            if (recovery.isPresent()) {
+                outage = outage.plus(journal.outage(cut.plus(recovery.get()), end));
             }
             most = Longer.of(most, outage);
         }
         return most;
+    }
+
+    private static Verdict expectNone(Verdict verdict, Duration unplanned) {
+        return verdict.expect(
+                "no writes, apart from the failover, s",
+                "unplanned_outage_s",
+                unplanned.isZero() ? "0" : seconds(unplanned),
+                "never",
+                unplanned.isZero());
     }
 
     private boolean judge(Blow fault, List<Duration> recovered, long diverged, City primary, Duration rejoin)
@@ -165,13 +178,8 @@ public final class DemoMain {
                         first,
                         "at most %.0f, the aim is %.0f".formatted(RTO_SECONDS, AIM_SECONDS),
                         first <= RTO_SECONDS)
-                .tell("until every surviving client writes, s", "all_write_s", seconds(recovered.getLast()))
-                .expect(
-                        "no writes, apart from that failover, s",
-                        "unplanned_outage_s",
-                        unplanned.isZero() ? "0" : seconds(unplanned),
-                        "never",
-                        unplanned.isZero())
+                .tell("until every surviving client writes, s", "all_write_s", seconds(recovered.getLast()));
+        expectNone(verdict, unplanned)
                 .tell("rows acknowledged", "acknowledged", ledger.acknowledged())
                 .expect(
                         "acknowledged rows lost",
