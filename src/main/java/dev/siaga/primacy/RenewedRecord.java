@@ -76,10 +76,10 @@ final class RenewedRecord {
                                 .isPresent()));
     }
 
-    /** The primary has stopped by now, so the whole RPO is left for replication lag. */
+    /** The primary had stopped by the last poll, so the whole RPO before that is left for replication lag. */
     static FailoverConditions withoutPrimary(EstateRuntime estate, FailoverConditions conditions) {
         return estate.positions()
-                .polledWithin(estate.estate().timing().recoveryPoint())
+                .polledWithin(estate.estate().timing().recoveryPoint().plus(age(estate, estate.evidence())))
                 .map(conditions::withFloorAtMost)
                 .orElse(conditions);
     }
