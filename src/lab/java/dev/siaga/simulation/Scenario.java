@@ -95,7 +95,9 @@ record Scenario(
                 watchdog,
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(10),
-                Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(40));
+                Duration.ofSeconds(60),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(40));
     }
 
     /** The times for real distances. */

@@ -107,6 +107,10 @@ public final class LastReign {
         return permit instanceof Permit.Primary p && p.epoch() == balked
                 || estate.reading()
                         .lastOf(estate.self())
+                        // A drain or a switchover inside the city has ended that epoch, and not its API server.
+                        .filter(_ -> estate.ledBefore()
+                                .filter(estate.evidence()::replaced)
+                                .isEmpty())
                         .filter(won ->
                                 answers.cost(won, permit, now, estate.estate().timing()))
                         .isPresent();

@@ -18,7 +18,7 @@ class MutantsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "SKIP_GRACE, 5, CITY_CUT_OFF POWER_CUT",
+        "SKIP_GRACE, 5, CITY_CUT_OFF POWER_CUT OPERATOR_CRASH",
         "NO_GUARD, 1, ''",
         "NO_LEADER_NAMED, 12, POWER_CUT CITY_CUT_OFF",
         "NO_MEMBER_CLONED, 17, LOG_SPOILT POWER_CUT SWITCHOVER",

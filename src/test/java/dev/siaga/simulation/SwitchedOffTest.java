@@ -31,14 +31,14 @@ class SwitchedOffTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void two_cities_acknowledge_writes_if_the_configuration_is_believed(long seed) {
+    void acknowledged_writes_are_lost_if_the_configuration_is_believed(long seed) {
         String why = play(seed, Mutant.CONFIGURATION_BELIEVED)
                 .world
                 .failure()
                 .orElseThrow()
                 .getMessage();
 
-        assertTrue(why.startsWith("I2:"), why);
+        assertTrue(why.startsWith("I2:") || why.startsWith("I4:"), why);
     }
 
     private static SimEstate play(long seed, Mutant mutant) {

@@ -25,9 +25,13 @@ class SynchronousHandOverTest {
         SimCity city = Histories.inStep(estate);
         pass(estate, 30);
 
+        Member old = estate.witness.accepting().getFirst();
         strike(estate, fault, city);
         String candidate = city.kube.candidate;
-        pass(estate, 10);
+        while (old.database.state == Postgres.State.STOPPING) {
+            pass(estate, 1); // one shutdown in twenty takes long
+        }
+        pass(estate, 8);
 
         assertEquals(Optional.empty(), estate.world.failure());
         assertTrue(estate.world.now() - estate.lastWrite < World.S, "commits are acknowledged again");

@@ -84,7 +84,7 @@ final class LocalFailure {
                 && s.permit() instanceof Permit.Primary permit
                 && permit.member()
                         .filter(only ->
-                                s.observation().stopped(only) || s.observation().passesOver(only))
+                                s.observation().left(only) || s.observation().passesOver(only))
                         .isPresent();
         return q.holdersRecord()
                 .filter(_ -> left && s.observation().leaderless())

@@ -253,11 +253,17 @@ public sealed interface Observation {
         return running(name).isPresent();
     }
 
-    /** Whether this member's database has stopped, and its engine doesn't start it again yet. */
-    default boolean stopped(String name) {
-        return members().stream()
-                .anyMatch(m ->
-                        m instanceof Member.Stopped s && s.name().equals(name) && s.state() == Member.State.STOPPED);
+    /** Whether this member is stopping or doesn't answer, and has ended the streams of its replicas. */
+    default boolean left(String name) {
+        boolean silent = members().stream()
+                .anyMatch(m -> m instanceof Member.Silent && m.name().equals(name) && !m.missedInStall());
+        return (silent || down(name))
+                && members().stream().noneMatch(m -> m instanceof Member.Running r && r.streaming());
+    }
+
+    /** Whether this member's Pod was deleted a moment ago, or another member is to lead in its place. */
+    default boolean replaced(String name) {
+        return passesOver(name) || members().stream().map(Member::name).anyMatch(Member.deleted(name)::equals);
     }
 
     private Optional<Member.Running> running(String name) {
