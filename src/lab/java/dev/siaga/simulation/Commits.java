@@ -128,7 +128,13 @@ final class Commits {
         SimEstate estate = database.member.estate;
         if (estate.network.open(database.member.city.index, write.client())) {
             estate.witness.acknowledged(database, alone());
-            database.log.timeline().acknowledged(write.lsn(), estate.world.now(), estate.witness.relied || !alone());
+            database.log
+                    .timeline()
+                    .acknowledged(
+                            write.lsn(),
+                            estate.world.now(),
+                            estate.witness.relied
+                                    || !alone() && estate.scenario.commits().synchronous());
             estate.lastWrite = estate.world.now();
         }
     }

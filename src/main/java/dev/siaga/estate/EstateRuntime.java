@@ -35,6 +35,7 @@ public final class EstateRuntime {
     private final ReadinessSight readiness = new ReadinessSight();
     private volatile boolean stopped;
     private final PositionHistory positions;
+    private final PolledPositions polled = new PolledPositions();
     private final TimelineSight timeline;
     private final CitySight seen;
     private final QuorumSight sight;
@@ -120,6 +121,10 @@ public final class EstateRuntime {
         return positions;
     }
 
+    public PolledPositions polled() {
+        return polled;
+    }
+
     public void configure(EstateMapping.Mapped.Usable changed) {
         manifests = changed;
     }
@@ -143,6 +148,7 @@ public final class EstateRuntime {
     }
 
     public synchronized void observed(Observation looked) {
+        polled.seen(looked, estate().timing().recoveryPoint());
         lastReign.seen(looked, permit(), clock.nanoTime());
         downtime.seen(looked, clock.now());
         seen.seen(lastReign.lackingPrimary(looked, permit(), clock.now()));

@@ -4,7 +4,6 @@ import dev.siaga.rules.failover.model.Lsn;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -13,8 +12,7 @@ import java.util.stream.Stream;
  * in which there was a primary counts, for in no other is anything written: a new one goes on from what the one before had.
  */
 public final class PositionHistory {
-    /** @param polledAt the position has every write that was acknowledged before then */
-    private record Mark(long at, long polledAt, Lsn position) {}
+    private record Mark(long at, Lsn position) {}
 
     /** A position, and how long before its end the primary of the epoch before had it last. */
     public record Past(Duration age, Lsn position) {}
@@ -29,26 +27,15 @@ public final class PositionHistory {
     }
 
     /** Notes a position and answers the oldest known one of the last recovery point: who has that one has lost no more time. */
-    public synchronized Lsn floor(Lsn position, Duration age, Duration recoveryPoint) {
+    public synchronized Lsn floor(Lsn position, Duration recoveryPoint) {
         long now = nanoTime.getAsLong();
-        past.forEach(p ->
-                marks.addLast(new Mark(now - p.age().toNanos(), now - p.age().toNanos(), p.position())));
+        past.forEach(p -> marks.addLast(new Mark(now - p.age().toNanos(), p.position())));
         past = List.of();
-        marks.addLast(new Mark(now, now - age.toNanos(), position));
+        marks.addLast(new Mark(now, position));
         while (now - marks.getFirst().at() > recoveryPoint.toNanos()) {
             marks.removeFirst();
         }
         return marks.getFirst().position();
-    }
-
-    /** The oldest position that was polled within this time, or else the latest; empty before the first one. */
-    public synchronized Optional<Lsn> polledWithin(Duration time) {
-        long from = nanoTime.getAsLong() - time.toNanos();
-        return marks.stream()
-                .filter(mark -> mark.polledAt() - from >= 0)
-                .findFirst()
-                .or(() -> Optional.ofNullable(marks.peekLast()))
-                .map(Mark::position);
     }
 
     /**

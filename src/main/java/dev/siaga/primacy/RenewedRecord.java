@@ -14,7 +14,6 @@ import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.sync.UnreachablePrimary;
-import dev.siaga.rules.words.Longer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -51,7 +50,7 @@ final class RenewedRecord {
         }
         EpochRecord record = SystemIdMismatch.afterUpgrade(last, primary.get());
         Lsn position = primary.get().position();
-        Lsn floor = estate.positions().floor(position, age(estate, seen), timing.recoveryPoint());
+        Lsn floor = estate.positions().floor(position, timing.recoveryPoint());
         Optional<Snapshot> waiting = Optional.of(estate)
                 .filter(_ -> record.syncStandbys().waits())
                 .map(_ -> estate.snapshot(estate.clock().now()));
@@ -68,8 +67,10 @@ final class RenewedRecord {
                 .received(record.syncStandbys().heard())
                 .with(new FailoverConditions(
                         fenceFault,
-                        estate.positions()
-                                .polledWithin(RpoBudget.of(timing).lag())
+                        estate.polled()
+                                .since(estate.clock()
+                                        .now()
+                                        .minus(RpoBudget.of(timing).lag()))
                                 .orElse(position),
                         waiting.filter(s -> s.quorum() instanceof Quorum.Reachable q
                                         && UnreachablePrimary.holds(s, q, record))
@@ -78,18 +79,12 @@ final class RenewedRecord {
 
     /** The primary had stopped by the last poll, so the whole RPO before that is left for replication lag. */
     static FailoverConditions withoutPrimary(EstateRuntime estate, FailoverConditions conditions) {
-        return estate.positions()
-                .polledWithin(estate.estate().timing().recoveryPoint().plus(age(estate, estate.evidence())))
-                .map(conditions::withFloorAtMost)
-                .orElse(conditions);
-    }
-
-    private static Duration age(EstateRuntime estate, Observation seen) {
-        return seen instanceof Observation.Observed poll
-                ? Longer.of(
-                        Duration.ZERO,
-                        Duration.between(poll.at(), estate.clock().now()))
-                : Duration.ZERO;
+        return estate.evidence() instanceof Observation.Observed poll
+                ? estate.polled()
+                        .since(poll.at().minus(estate.estate().timing().recoveryPoint()))
+                        .map(conditions::withFloorAtMost)
+                        .orElse(conditions)
+                : conditions;
     }
 
     private static boolean commitsWait(EstateRuntime estate, Snapshot s) {

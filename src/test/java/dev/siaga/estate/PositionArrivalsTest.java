@@ -110,7 +110,7 @@ class PositionArrivalsTest {
             for (int bytes : written) {
                 clock.addAndGet(Duration.ofSeconds(everySeconds).toNanos());
                 position += bytes;
-                floor = holder.floor(new Lsn(position), Duration.ZERO, RECOVERY_POINT);
+                floor = holder.floor(new Lsn(position), RECOVERY_POINT);
                 seen.renewed(record(1, position));
             }
 

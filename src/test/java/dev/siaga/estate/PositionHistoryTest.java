@@ -81,7 +81,6 @@ class PositionHistoryTest {
     /** The primary writes a byte a second, from 100 on. */
     private long floorAt(long second) {
         nanos.set(Duration.ofSeconds(second).toNanos() - 5);
-        return history.floor(new Lsn(100 + second), Duration.ZERO, RECOVERY_POINT)
-                .bytes();
+        return history.floor(new Lsn(100 + second), RECOVERY_POINT).bytes();
     }
 }

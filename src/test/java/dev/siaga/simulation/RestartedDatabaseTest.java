@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A database that starts again may show less WAL than it had. Its city must not win over one that has more. */
@@ -79,6 +80,30 @@ class RestartedDatabaseTest {
         History.settle(estate, 300 * World.S, "no city went on");
         assertEquals(Optional.empty(), estate.world.failure());
         assertTrue(before.prefixOf(estate.witness.accepting().getFirst().database.log));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Estate.Commits.class,
+            names = {"ALONE", "WAIT"})
+    void a_primary_on_an_older_volume_does_not_go_on_after_the_quorum_lost_its_data(Estate.Commits commits) {
+        SimEstate estate = Histories.first(commits, SimEngine.PATRONI, Mutant.NONE, _ -> true);
+        SimCity old = Histories.atRest(estate);
+        Timeline.End snapshot = snapshotBeforeMoreCommits(estate);
+
+        Runnable wiped = Histories.strike(estate, Fault.QUORUM_WIPED, old);
+        old.power(false);
+        Restarts.restore(old, snapshot);
+        Histories.pass(estate, 30);
+        old.power(true);
+        estate.etcd.down[old.index] = true;
+        Histories.pass(estate, 30);
+        wiped.run();
+        Histories.pass(estate, 120);
+
+        assertEquals(Optional.empty(), estate.world.failure());
+        Histories.assertDecided("Hold/QuorumWiped", estate);
+        assertEquals(1, estate.witness.wins.size());
     }
 
     /** One standby city alone has the last commits. It restarts just as the primary's city loses power. */

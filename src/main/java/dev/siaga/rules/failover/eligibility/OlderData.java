@@ -74,13 +74,13 @@ public final class OlderData {
     }
 
     /**
-     * Why the last holder of a synchronous estate may not go on after the quorum has lost its record. Without that record
+     * Why the last holder may not go on after the quorum has lost its record. Without that record
      * no other city may take over either, so a human must decide. A running primary is ahead of all reports of its standbys.
      */
     static Optional<String> afterWipe(Snapshot s, Reachable q, long epoch) {
         return s.observation()
                 .designated()
-                .filter(own -> s.estate().commits().synchronous() && !own.running(Member.Role.PRIMARY))
+                .filter(own -> !own.running(Member.Role.PRIMARY))
                 .flatMap(own -> s.estate().cities().stream()
                         .filter(city -> !city.equals(s.self()))
                         .map(q.heartbeats()::get)
