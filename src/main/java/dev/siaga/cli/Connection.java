@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 import picocli.CommandLine.Option;
 
 /** Which clusters a command speaks to: those that {@code kubectl} would, with options of the same names. */
@@ -71,7 +72,7 @@ final class Connection {
     <R> List<Answer<R>> everywhere(Function<Cluster, R> work) {
         List<String> named = named();
         if (named.size() > 1) {
-            return named.parallelStream().map(context -> answer(context, work)).toList();
+            return answers(named, work);
         }
         Answer<R> only = here(cluster -> new Answer<>(cluster.context(), Optional.of(work.apply(cluster)), ""));
         return List.of(only);
@@ -88,9 +89,7 @@ final class Connection {
                         .filter(read().contexts()::contains)
                         .toList()
                 : List.of();
-        return known.isEmpty()
-                ? everywhere(work)
-                : known.parallelStream().map(context -> answer(context, work)).toList();
+        return known.isEmpty() ? everywhere(work) : answers(known, work);
     }
 
     /** The same where all must answer. */
@@ -139,6 +138,13 @@ final class Connection {
                 throw cluster.problem(HasMetadata.getKind(FailoverPolicy.class), e);
             }
         }
+    }
+
+    /** A thread for each context, however few processors there are: a city that is down must not delay the others. */
+    private <R> List<Answer<R>> answers(List<String> asked, Function<Cluster, R> work) {
+        return asked.stream()
+                .gather(Gatherers.mapConcurrent(asked.size(), (String context) -> answer(context, work)))
+                .toList();
     }
 
     private <R> Answer<R> answer(String context, Function<Cluster, R> work) {

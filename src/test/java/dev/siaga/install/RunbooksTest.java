@@ -40,6 +40,7 @@ class RunbooksTest {
             "BelowLimit",
             "BudgetLeft",
             "CanaryNotWorse",
+            "CommitsWait",
             "Delivered",
             "Guarded",
             "HandedOver",
@@ -69,6 +70,7 @@ class RunbooksTest {
             "True",
             "Unknown",
             "Watchdog",
+            "WithinRpo",
             "Written");
 
     private static final Set<Reason> GOOD = EnumSet.of(

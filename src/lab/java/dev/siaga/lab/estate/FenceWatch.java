@@ -3,6 +3,7 @@ package dev.siaga.lab.estate;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Restarts;
+import dev.siaga.rules.failover.model.EpochRecord;
 import io.fabric8.kubernetes.api.model.Event;
 import java.time.Duration;
 
@@ -22,8 +23,16 @@ record FenceWatch(RunningEstate running) {
                         .isPresent());
     }
 
+    /** The quorum must know it too, or a failover would wait for a human. */
     void awaitSound(City city) {
-        running.until(city + " to be sound", PATIENCE, () -> is(city, "Fenced", "True"));
+        running.until(
+                city + " to be sound",
+                PATIENCE,
+                () -> is(city, "Fenced", "True")
+                        && running.policies()
+                                .record(city)
+                                .filter(EpochRecord::fenceWorks)
+                                .isPresent());
     }
 
     /** Waits until one city has heard from another that it can't be relied on. */

@@ -168,6 +168,9 @@ public final class Doctor {
         if (facts.conditions().containsKey("QuorumSpread")) {
             asked.put("QuorumSpread", "quorum's places");
         }
+        if (facts.conditions().containsKey("RpoCovered")) {
+            asked.put("RpoCovered", "rpo in a network partition");
+        }
         if (facts.conditions().containsKey("DnsHealthy")) {
             asked.put("DnsHealthy", "DNS");
         }

@@ -95,6 +95,9 @@ class DoctorTest extends ExaminedCity {
                         "frozen members",
                         d -> d.conditions.put(
                                 "FreezeCovered", new Facts.Condition("False", "NoLivenessProbe", "none"))),
+                mistake(
+                        "rpo in a network partition",
+                        d -> d.conditions.put("RpoCovered", new Facts.Condition("False", "RpoTooShort", "raise rpo"))),
                 mistake("one database", d -> d.systems = Map.of("jakarta", "7", "bandung", "8")),
                 mistake(
                         "failover",
