@@ -28,7 +28,13 @@ done
 case ${1:-} in
   --help | --announce)
     # Patroni asks for help before each rewind. After a failure it would delete a diverged replica's data at once.
-    if [ -f "$keeper" ]; then nice python3 "$keeper" announce --patroni "$PPID" </dev/null >/dev/null 2>&1 & fi
+    # Patroni may ask in every cycle, and starting Python is expensive. So it is announced once for each start of
+    # Patroni, and again when the script has changed.
+    marker=${TMPDIR:-/tmp}/siaga-guards-${POD_NAME:-$(uname -n)}-$(sed 's/.*) //' "/proc/$PPID/stat" | cut -d ' ' -f 20)
+    if [ -f "$keeper" ] && [ -z "$(find -L "$marker" -newer "$keeper" 2>/dev/null)" ]; then
+      touch "$marker" 2>/dev/null
+      nice python3 "$keeper" announce --patroni "$PPID" </dev/null >/dev/null 2>&1 &
+    fi
     [ "$1" = --announce ] || echo "pg_rewind, guarded by Siaga"
     exit 0
     ;;

@@ -23,7 +23,6 @@ import struct
 import subprocess
 import sys
 import tarfile
-import tempfile
 import time
 from pathlib import Path
 from typing import Any, Callable, Iterator, NamedTuple
@@ -423,15 +422,7 @@ def maintain(copies: Copies) -> None:
 
 
 def announce(patroni: str) -> None:
-    """Shows Siaga that the guards run in this Pod. Once for each start of Patroni is enough."""
-    started = Path("/proc/%s/stat" % patroni).read_text().rsplit(")", 1)[1].split()[19]
-    try:
-        marker = Path(tempfile.gettempdir(), "siaga-guards-%s-%s-%s" % (VERSION, MEMBER, started))
-        marker.touch(exist_ok=False)
-    except FileExistsError:
-        return
-    except OSError:
-        pass  # without a temporary folder it is announced each time
+    """Shows Siaga that the guards run in this Pod."""
     while ACCOUNT.exists() and Path("/proc", patroni).exists() and not annotate({}):
         time.sleep(RETRY_SECONDS)
 

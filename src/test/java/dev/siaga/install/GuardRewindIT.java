@@ -61,6 +61,17 @@ class GuardRewindIT {
     }
 
     @Test
+    void the_guards_are_announced_once_however_often_patroni_asks_for_help() {
+        assertEquals(List.of("announce"), run("""
+                echo 'import sys; print(sys.argv[1], file=open("calls", "a"))' >keep-wal.py
+                touch -d '1 minute ago' keep-wal.py
+                for _ in 1 2 3; do TMPDIR=$home ./guard-rewind.sh --help >/dev/null; done
+                until [ -s calls ]; do sleep 0.1; done
+                sleep 1; cat calls
+                """));
+    }
+
+    @Test
     void a_rewind_that_fails_for_another_cause_is_told_as_failed() {
         assertEquals(List.of("fails"), run("forked ''; rm member/pg_wal/0*; rewind"));
     }
