@@ -22,7 +22,7 @@ import java.util.concurrent.CountDownLatch;
  */
 public final class DemoMain {
     private static final String KEEP = "keep";
-    private static final City LOST = City.JAKARTA;
+    static final String UNPLANNED_OUTAGE = "no writes, apart from the failover, s";
 
     private static final Duration RPO = Duration.ofSeconds(10);
     /** The policy's RTO is what is promised; the aim is what the timing adds up to on an idle machine. */
@@ -39,6 +39,9 @@ public final class DemoMain {
     private final RunningEstate running;
     private final Progress progress;
 
+    /** The primary's city: Jakarta, unless an outage that the demo didn't cause has moved the primary. */
+    private final City lost;
+
     /** Where the clients live whose outage is told: the cities that keep their power. */
     private final List<City> clients;
 
@@ -47,17 +50,21 @@ public final class DemoMain {
     private DemoMain(RunningEstate running, Progress progress) {
         this.running = running;
         this.progress = progress;
-        this.clients = running.lab().others(LOST);
+        running.until(
+                "some load",
+                PATIENCE,
+                () -> running.judges().journal(City.BANDUNG).acknowledged() > 250);
+        this.lost = running.estate().awaitPrimary().city();
+        this.clients = running.lab().others(lost);
     }
 
     /** Exits with 1 when something was not as expected. */
     public static void main(String[] args) {
-        Program.end(() -> play(args));
+        Program.end(() -> play(args).met());
     }
 
-    static boolean play(String[] args) throws Exception {
+    static Verdict play(String[] args) throws Exception {
         var progress = Progress.printing();
-        var met = false;
         var words = List.of(args).subList(1, args.length);
         var maker = words.stream()
                 .filter(word -> !Set.of(KEEP, "2", "3").contains(word))
@@ -65,14 +72,15 @@ public final class DemoMain {
                 .map(Maker::named)
                 .orElse(Maker.MANIFESTS);
         try (var running = RunningEstate.start(Path.of(args[0]), layout(words), maker, progress)) {
+            Verdict verdict;
             try (var _ = new Narrator(running, progress)) {
-                met = new DemoMain(running, progress).powerCut();
+                verdict = new DemoMain(running, progress).powerCut();
             }
             if (words.contains(KEEP)) {
                 keep(running);
             }
+            return verdict;
         }
-        return met;
     }
 
     /** One operator in each city: six JVMs beside three clusters starve two processors, so that permits expire. */
@@ -80,22 +88,12 @@ public final class DemoMain {
         return (words.contains("2") ? Layout.TWO : Layout.THREE).withOperators(1);
     }
 
-    private boolean powerCut() throws Exception {
-        running.until(
-                "some load",
-                PATIENCE,
-                () -> running.judges().journal(clients.getFirst()).acknowledged() > 250);
+    private Verdict powerCut() throws Exception {
         var old = running.estate().awaitPrimary();
-        if (!old.city().equals(LOST)) {
-            var verdict = new Verdict("power-cut")
-                    .expect("primary before the power cut", "primary", old.city(), LOST.name(), false);
-            expectNone(verdict, unplannedOutage(Instant.now())).print();
-            return false;
-        }
         memory = Footprint.mebibytes();
         var oldData = Divergence.dataFolder(running, old);
-        progress.say("POWER CUT: every process of " + LOST + " dies now, under load");
-        var fault = Blow.by(() -> running.lab().powerCut(LOST.name()));
+        progress.say("POWER CUT: every process of " + lost + " dies now, under load");
+        var fault = Blow.by(() -> running.lab().powerCut(lost.name()));
 
         var recovered = recovery(fault.begun());
         progress.say("writes are accepted again, %.1f s after the power cut".formatted(seconds(recovered.getFirst())));
@@ -103,11 +101,11 @@ public final class DemoMain {
         var primary = running.estate().primary().orElseThrow();
         var diverged = Divergence.bytes(oldData, primary);
 
-        progress.say("POWER RETURNS in " + LOST + ": it must follow " + primary.city() + " now");
+        progress.say("POWER RETURNS in " + lost + ": it must follow " + primary.city() + " now");
         var returned = Instant.now();
-        running.lab().restore(LOST.name());
+        running.lab().restore(lost.name());
         var settled = running.settle();
-        progress.say(LOST + " is back: " + running.estate().roles());
+        progress.say(lost + " is back: " + running.estate().roles());
         return judge(fault, recovered, diverged, settled, Duration.between(returned, Instant.now()));
     }
 
@@ -121,7 +119,7 @@ public final class DemoMain {
 
     /**
      * The most that one client couldn't write, from its first commit until now, apart from the outage that the power cut
-     * began. Jakarta's client counts only until then.
+     * began. The client in the city without power counts only until then.
      */
     private Duration unplannedOutage(Instant cut) {
         var end = Instant.now();
@@ -138,20 +136,11 @@ public final class DemoMain {
         return most;
     }
 
-    private static Verdict expectNone(Verdict verdict, Duration unplanned) {
-        return verdict.expect(
-                "no writes, apart from the failover, s",
-                "unplanned_outage_s",
-                unplanned.isZero() ? "0" : seconds(unplanned),
-                "never",
-                unplanned.isZero());
-    }
-
-    private boolean judge(Blow fault, List<Duration> recovered, long diverged, City primary, Duration rejoin)
+    private Verdict judge(Blow fault, List<Duration> recovered, long diverged, City primary, Duration rejoin)
             throws Exception {
         var unplanned = unplannedOutage(fault.begun());
         var ledger = Ledger.close(running);
-        var told = ToldLoss.of(running.policies(), LOST);
+        var told = ToldLoss.of(running.policies(), lost);
         var dual = running.judges().probe().dualWriterMillis();
         var first = seconds(recovered.getFirst());
         var maker = running.estate().maker();
@@ -179,7 +168,12 @@ public final class DemoMain {
                         "at most %.0f, the aim is %.0f".formatted(RTO_SECONDS, AIM_SECONDS),
                         first <= RTO_SECONDS)
                 .tell("until every surviving client writes, s", "all_write_s", seconds(recovered.getLast()));
-        expectNone(verdict, unplanned)
+        verdict.expect(
+                        UNPLANNED_OUTAGE,
+                        "unplanned_outage_s",
+                        unplanned.isZero() ? "0" : seconds(unplanned),
+                        "never",
+                        unplanned.isZero())
                 .tell("rows acknowledged", "acknowledged", ledger.acknowledged())
                 .expect(
                         "acknowledged rows lost",
@@ -187,7 +181,7 @@ public final class DemoMain {
                         ledger.lost().size(),
                         "all from the last 10 s before the cut (RPO)",
                         ledger.lostOutside(RPO, fault).isEmpty())
-                .tell("bytes of log that only Jakarta's disk had", "diverged_bytes", diverged)
+                .tell("bytes of log that only the old primary had", "diverged_bytes", diverged)
                 .expect(
                         "what Siaga says was lost, bytes",
                         "told_lost",
@@ -204,14 +198,14 @@ public final class DemoMain {
                         "it streams",
                         running.estate().isStreaming(primary))
                 .expect("memory of all cities, MiB", "memory_mib", memory, "at most " + allowed, memory <= allowed)
-                .expect("primary", "primary", primary, "not " + LOST, !primary.equals(LOST));
+                .expect("primary", "primary", primary, "not " + lost, !primary.equals(lost));
         running.lab()
                 .everyCity()
                 .forEach(city ->
                         verdict.tell(city + " is", city.name(), running.estate().role(city)));
         verdict.print();
         running.judges().verify();
-        return verdict.met();
+        return verdict;
     }
 
     static void keep(RunningEstate running) throws InterruptedException {

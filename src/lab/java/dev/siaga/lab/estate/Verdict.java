@@ -53,8 +53,13 @@ public final class Verdict {
 
     /** What was not as expected, for the message of a failed test. */
     String unmet() {
+        return unmetApartFrom("");
+    }
+
+    /** The same without one measurement. */
+    String unmetApartFrom(String what) {
         return lines.stream()
-                .filter(line -> !line.met())
+                .filter(line -> !line.met() && !line.what().equals(what))
                 .map(line -> "%s: %s, not as expected: %s".formatted(line.what(), line.measured(), line.expected()))
                 .collect(Collectors.joining("; "));
     }
