@@ -5,12 +5,10 @@ import dev.siaga.operator.DurationText;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import picocli.CommandLine.Option;
 
@@ -134,43 +132,24 @@ final class Connection {
 
     <R> R in(String context, Function<Cluster, R> work) {
         try (Cluster cluster = open(context)) {
-            return in(cluster, work);
+            try {
+                return work.apply(cluster);
+            } catch (KubernetesClientException e) {
+                throw cluster.problem(HasMetadata.getKind(FailoverPolicy.class), e);
+            }
         }
     }
 
-    private static <R> R in(Cluster cluster, Function<Cluster, R> work) {
-        try {
-            return work.apply(cluster);
-        } catch (KubernetesClientException e) {
-            throw cluster.problem(HasMetadata.getKind(FailoverPolicy.class), e);
-        }
-    }
-
-    /**
-     * The contexts are asked at the same time, so that a city that is down doesn't delay the others. Their clients are
-     * built one after the other, because building two at once can fail.
-     */
+    /** A thread for each context, however few processors there are: a city that is down must not delay the others. */
     private <R> List<Answer<R>> answers(List<String> asked, Function<Cluster, R> work) {
-        List<Answer<Cluster>> opened = new ArrayList<>();
-        try {
-            asked.forEach(context -> opened.add(answer(context, () -> open(context))));
-            return opened.stream()
-                    .gather(Gatherers.mapConcurrent(asked.size(), (Answer<Cluster> each) -> ask(each, work)))
-                    .toList();
-        } finally {
-            opened.forEach(each -> each.result().ifPresent(Cluster::close));
-        }
+        return asked.stream()
+                .gather(Gatherers.mapConcurrent(asked.size(), (String context) -> answer(context, work)))
+                .toList();
     }
 
-    private static <R> Answer<R> ask(Answer<Cluster> opened, Function<Cluster, R> work) {
-        return opened.result()
-                .map(cluster -> answer(opened.context(), () -> in(cluster, work)))
-                .orElseGet(() -> new Answer<>(opened.context(), Optional.empty(), opened.trouble()));
-    }
-
-    private static <R> Answer<R> answer(String context, Supplier<R> work) {
+    private <R> Answer<R> answer(String context, Function<Cluster, R> work) {
         try {
-            return new Answer<>(context, Optional.of(work.get()), "");
+            return new Answer<>(context, Optional.of(in(context, work)), "");
         } catch (Problem e) {
             return new Answer<>(context, Optional.empty(), e.getMessage());
         }

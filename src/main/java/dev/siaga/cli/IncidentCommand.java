@@ -87,7 +87,7 @@ final class IncidentCommand {
             // Of one estate alone the namespaces may be called differently in each city.
             Map<String, List<OtherCities.Report>> estates;
             try {
-                estates = contexts.parallelStream()
+                estates = contexts.stream()
                         .flatMap(context ->
                                 connection().in(context, cluster -> reports(cluster, allNamespaces, now)).stream())
                         .collect(Collectors.groupingBy(
