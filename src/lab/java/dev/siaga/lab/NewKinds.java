@@ -1,7 +1,10 @@
 package dev.siaga.lab;
 
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** An API server needs up to 30 s to learn of a custom kind: after that was defined, and after each of its own starts. */
 public final class NewKinds {
@@ -15,6 +18,17 @@ public final class NewKinds {
     private static final Duration LEARNING = Duration.ofSeconds(60);
 
     private NewKinds() {}
+
+    /** Whether a definition's kind is served. A new definition has no conditions yet. */
+    public static boolean established(CustomResourceDefinition definition) {
+        return Optional.ofNullable(definition)
+                .map(CustomResourceDefinition::getStatus)
+                .map(CustomResourceDefinitionStatus::getConditions)
+                .stream()
+                .flatMap(List::stream)
+                .anyMatch(
+                        c -> c.getType().equals("Established") && c.getStatus().equals("True"));
+    }
 
     /** Writes again while that is the reason for a refusal. Any other failure is thrown at once. */
     public static void onceKnown(Runnable write) {

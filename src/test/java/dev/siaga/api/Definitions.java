@@ -2,6 +2,7 @@ package dev.siaga.api;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.siaga.lab.NewKinds;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,13 +26,13 @@ public final class Definitions {
         for (Path file : yamlFilesIn(Path.of("crds"))) {
             create(client, file);
         }
-        await().atMost(SOON).until(() -> of(client).stream().allMatch(Definitions::established));
+        await().atMost(SOON).until(() -> of(client).stream().allMatch(NewKinds::established));
     }
 
     /** One more that isn't ours. */
     public static void install(KubernetesClient client, Path file) throws IOException {
         create(client, file);
-        await().atMost(SOON).until(() -> of(client).stream().allMatch(Definitions::established));
+        await().atMost(SOON).until(() -> of(client).stream().allMatch(NewKinds::established));
     }
 
     /** Returns once it is gone, and all of its kind with it. */
@@ -63,12 +64,5 @@ public final class Definitions {
                     .sorted()
                     .toList();
         }
-    }
-
-    private static boolean established(CustomResourceDefinition definition) {
-        return definition.getStatus() != null
-                && definition.getStatus().getConditions().stream()
-                        .anyMatch(condition -> condition.getType().equals("Established")
-                                && condition.getStatus().equals("True"));
     }
 }

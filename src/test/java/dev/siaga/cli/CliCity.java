@@ -61,6 +61,15 @@ final class CliCity implements AutoCloseable {
 
     static CliCity start(Path folder) throws IOException {
         SingleCity city = SingleCity.start(folder);
+        try {
+            return install(city, folder);
+        } catch (IOException | RuntimeException e) {
+            city.close(); // the next class of this JVM needs the same network namespace
+            throw e;
+        }
+    }
+
+    private static CliCity install(SingleCity city, Path folder) throws IOException {
         Definitions.install(city.client());
         city.applyManifests("config/manager/namespace.yaml", "config/rbac", "config/admission");
         Path kubeconfig = folder.resolve("contexts.kubeconfig");

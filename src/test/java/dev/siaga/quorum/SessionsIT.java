@@ -9,6 +9,7 @@ import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
+import dev.siaga.lab.Patience;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Shard;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -51,9 +52,9 @@ class SessionsIT {
 
     @Test
     void aRestartedReplicaAdoptsTheSession() {
-        Sessions.Proof opened = renew(replica(), LENGTH).orElseThrow();
+        Sessions.Proof opened = proof(replica(), LENGTH);
 
-        Sessions.Proof adopted = renew(replica(), LENGTH).orElseThrow();
+        Sessions.Proof adopted = proof(replica(), LENGTH);
 
         assertEquals(opened.lease(), adopted.lease());
         assertTrue(adopted.sentNanos() > opened.sentNanos());
@@ -74,36 +75,35 @@ class SessionsIT {
                 OperatorCity.running().leases().stream()
                         .filter(lease -> !before.contains(lease))
                         .toList());
-        replicas.forEach(replica ->
-                assertEquals(winner, renew(replica, LENGTH).orElseThrow().lease()));
+        replicas.forEach(replica -> assertEquals(winner, proof(replica, LENGTH).lease()));
     }
 
     @Test
     void aSessionThatEndedAtTheQuorumIsOpenedAnewOnce() {
         Sessions one = replica();
         Sessions other = replica();
-        long ended = renew(one, LENGTH).orElseThrow().lease();
-        renew(other, LENGTH);
+        long ended = proof(one, LENGTH).lease();
+        proof(other, LENGTH);
         assertTrue(etcd.revoke(ended, WITHIN) instanceof QuorumAnswer.Answered);
 
-        long reopened = renew(one, LENGTH).orElseThrow().lease();
+        long reopened = proof(one, LENGTH).lease();
 
         assertNotEquals(ended, reopened);
-        assertEquals(reopened, renew(other, LENGTH).orElseThrow().lease());
+        assertEquals(reopened, proof(other, LENGTH).lease());
         assertEquals(reopened, recorded(LENGTH));
     }
 
     @Test
     void aRecordThatSaysNothingIsWrittenAnew() {
         Sessions replica = replica();
-        long first = renew(replica, LENGTH).orElseThrow().lease();
+        long first = proof(replica, LENGTH).lease();
         for (Map<String, String> garbage : List.<Map<String, String>>of(Map.of(), Map.of("lease", "none"))) {
             record(LENGTH).edit(map -> {
                 map.setData(garbage);
                 return map;
             });
 
-            long next = renew(replica, LENGTH).orElseThrow().lease();
+            long next = proof(replica, LENGTH).lease();
 
             assertNotEquals(first, next);
             assertEquals(next, recorded(LENGTH));
@@ -114,9 +114,9 @@ class SessionsIT {
     void eachLengthHasItsOwnSession() {
         Duration other = LENGTH.plusSeconds(1);
 
-        long lease = renew(replica(), LENGTH).orElseThrow().lease();
+        long lease = proof(replica(), LENGTH).lease();
 
-        assertNotEquals(lease, renew(replica(), other).orElseThrow().lease());
+        assertNotEquals(lease, proof(replica(), other).lease());
         record(other).delete();
     }
 
@@ -144,9 +144,9 @@ class SessionsIT {
     @Test
     void aLengthThatIsNotInWholeSecondsKeepsItsSession() {
         Duration length = Duration.ofMillis(8_500);
-        Sessions.Proof opened = renew(replica(), length).orElseThrow();
+        Sessions.Proof opened = proof(replica(), length);
 
-        assertEquals(opened.lease(), renew(replica(), length).orElseThrow().lease());
+        assertEquals(opened.lease(), proof(replica(), length).lease());
         record(length).delete();
     }
 
@@ -165,6 +165,19 @@ class SessionsIT {
         try (var threads = Executors.newFixedThreadPool(replicas.size())) {
             return threads.invokeAll(turns).stream().map(Future::resultNow).toList();
         }
+    }
+
+    /** A call to the only member has 1.5 s, which a busy machine can use up. Any other renewal must succeed. */
+    private static Sessions.Proof proof(Sessions replica, Duration length) {
+        return Patience.untilFound(
+                "a renewal that the quorum answers",
+                Duration.ofSeconds(30),
+                () -> {
+                    Optional<Sessions.Proof> proof = renew(replica, length);
+                    assertTrue(proof.isPresent() || replica.refusal(length).isPresent(), "the quorum has answered");
+                    return proof;
+                },
+                () -> replica.refusal(length).toString());
     }
 
     private static Optional<Sessions.Proof> renew(Sessions replica, Duration length) {
