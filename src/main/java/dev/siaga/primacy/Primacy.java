@@ -19,6 +19,7 @@ import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.SyncStandbySet;
@@ -56,14 +57,19 @@ public class Primacy {
      */
     public boolean contend(EstateRuntime estate, QuorumReading seen, long epoch, String reason) {
         Optional<Sessions.Proof> session = session(estate);
-        Optional<String> system = estate.evidence().systemIdentifier();
-        boolean placed =
-                estate.evidence().designated().filter(m -> m.timeline() > 0).isPresent();
-        if (session.isEmpty() || system.isEmpty() || !placed) {
+        // Read once, because another thread may poll meanwhile.
+        Observation polled = estate.evidence();
+        Optional<String> system = polled.systemIdentifier();
+        boolean adopted = reason.equals(Reason.ADOPTED.word());
+        boolean placed = polled.designated().filter(m -> m.timeline() > 0).isPresent();
+        if (session.isEmpty()
+                || system.isEmpty()
+                || !placed
+                || adopted && polled.running(Member.Role.PRIMARY).isEmpty()) {
             return false;
         }
         EstateKey key = estate.key();
-        EpochRecord won = QuorumWrites.first(estate, epoch, system.get(), reason.equals(Reason.ADOPTED.word()));
+        EpochRecord won = QuorumWrites.first(estate, polled, epoch, system.get(), adopted);
         List<PositionHistory.Past> before =
                 estate.sight().arrivals().last(estate.estate().timing().recoveryPoint());
         Txn txn = Txn.when(

@@ -8,6 +8,7 @@ import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.SyncStandbySet;
 import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.failover.model.Timing;
@@ -39,8 +40,9 @@ public final class QuorumWrites {
      *
      * @param adopted whether the estate was unguarded. The last record doesn't always say so
      */
-    public static EpochRecord first(EstateRuntime estate, long epoch, String system, boolean adopted) {
-        Optional<Member.Running> designated = estate.evidence().designated();
+    public static EpochRecord first(
+            EstateRuntime estate, Observation polled, long epoch, String system, boolean adopted) {
+        Optional<Member.Running> designated = polled.designated();
         Lsn position = designated.map(Member.Running::position).orElse(Lsn.ZERO);
         long timeline = designated.map(Member.Running::timeline).orElse(0L);
         Optional<EpochRecord> last = estate.reading().epoch().map(l -> adopted ? l.retire() : l);
@@ -71,7 +73,7 @@ public final class QuorumWrites {
                 last.filter(l -> l.leadsTo(epoch))
                         .map(l -> shortReigns(l, win.handed(), estate))
                         .orElse(0),
-                receipts(estate, last.filter(l -> l.leadsTo(epoch))),
+                receipts(estate, polled, last.filter(l -> l.leadsTo(epoch))),
                 new FailoverConditions(
                                 estate.fenceFault(Optional.empty()),
                                 last.filter(l -> l.leadsTo(epoch))
@@ -90,11 +92,10 @@ public final class QuorumWrites {
     /**
      * Where commits wait for other cities, only the member that this city was chosen for may be primary. Elsewhere it is so until there is a primary, if nobody leads yet.
      */
-    private static SyncStandbySet receipts(EstateRuntime estate, Optional<EpochRecord> last) {
+    private static SyncStandbySet receipts(EstateRuntime estate, Observation polled, Optional<EpochRecord> last) {
         boolean waits = estate.estate().commits().synchronous();
-        return estate.evidence()
-                .leader(estate.ledBefore())
-                .filter(member -> waits || estate.evidence().leaderless())
+        return polled.leader(estate.ledBefore())
+                .filter(member -> waits || polled.leaderless())
                 .map(member -> last.filter(_ -> waits)
                         .map(EpochRecord::syncStandbys)
                         .orElse(SyncStandbySet.NONE)

@@ -50,6 +50,9 @@ class QuorumWritesTest {
 
         assertEquals(
                 remembered,
-                QuorumWrites.first(jakarta, 5, "7", true).timelines().wins().size());
+                QuorumWrites.first(jakarta, jakarta.evidence(), 5, "7", true)
+                        .timelines()
+                        .wins()
+                        .size());
     }
 }

@@ -710,6 +710,16 @@ class FailoverDeciderTest {
                         FailoverDecision.Hold.class,
                         Reason.ADOPTION_AWAITS_CITIES),
                 arguments(
+                        "a primary that missed the last poll isn't adopted: its replica would be the only member that may lead",
+                        in(JAKARTA).neverAdopted().observation(Given.replicaBesideSilent()),
+                        FailoverDecision.Hold.class,
+                        Reason.ADOPTION_AWAITS_PRIMARY),
+                arguments(
+                        "the quorum's data is lost and the primary missed the last poll: the last holder waits for it",
+                        in(JAKARTA).wiped().observation(Given.replicaBesideSilent()),
+                        FailoverDecision.Hold.class,
+                        Reason.QUORUM_WIPED),
+                arguments(
                         "two primaries in a new estate are a human's business",
                         in(JAKARTA).neverAdopted().heartbeat(neverSeen(BANDUNG, Heartbeat.Role.PRIMARY)),
                         FailoverDecision.Hold.class,

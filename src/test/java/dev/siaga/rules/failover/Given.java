@@ -553,6 +553,11 @@ public final class Given {
         return new Observation.Observed(NOW, members, primary().settings(), Duration.ZERO);
     }
 
+    public static Observation replicaBesideSilent() {
+        return ((Observation.Observed) observed(NOW, Optional.empty(), Duration.ZERO, Member.Role.REPLICA))
+                .with(new Member.Silent("member-9", "timeout"));
+    }
+
     public static Observation observed(Instant at, Optional<City> following, Duration missing, Member.Role... roles) {
         List<Member> members = new ArrayList<>();
         for (Member.Role role : roles) {

@@ -5,12 +5,15 @@ import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.FailoverDecision.AcquireEpoch;
 import dev.siaga.rules.failover.model.FailoverDecision.Hold;
 import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.UnreachableMembers;
 import dev.siaga.rules.words.City;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The first epoch of an estate, the first after it was {@link Unfenced}, and the first after the quorum's data was lost. Primacy
@@ -42,11 +45,22 @@ public final class Adoption {
         }
         return SystemIdMismatch.notAdopted(q, s.self())
                 .or(() -> OlderData.afterWipe(s, q, highest))
+                .or(() -> unansweredPrimary(s))
                 .<FailoverDecision>map(why -> new Hold(Reason.QUORUM_WIPED, "the quorum lost data; " + why))
                 .orElseGet(() -> new AcquireEpoch(
                         highest + 1,
                         Reason.QUORUM_WIPED,
                         "the quorum lost data; this city held the highest epoch, %d, and goes on".formatted(highest)));
+    }
+
+    /** A new epoch would name a replica as the only member that may lead, and so demote a primary that missed one poll. */
+    private static Optional<String> unansweredPrimary(Snapshot s) {
+        boolean mayRun = s.permit() instanceof Permit.Primary permit
+                && !permit.endedAt(s.now())
+                && s.observation().leaderless()
+                && s.observation().members().stream().anyMatch(Member.Silent.class::isInstance);
+        return Optional.of("waiting for the primary to answer" + UnreachableMembers.cause(s.observation()))
+                .filter(_ -> mayRun);
     }
 
     /** The primary of an estate that isn't guarded, not yet or no more, writes without anybody's leave. */
@@ -94,7 +108,10 @@ public final class Adoption {
                             : "Siaga doesn't manage the estate yet: waiting for the operators of " + missing);
         }
         List<City> primaries = primaries(s, q);
-        if (primaries.isEmpty()) {
+        // The own heartbeat can be older than the last poll, and the epoch's record is made from that poll.
+        boolean ownUnseen = primaries.equals(List.of(s.self()))
+                && s.observation().running(Member.Role.PRIMARY).isEmpty();
+        if (primaries.isEmpty() || ownUnseen) {
             return new Hold(
                     Reason.ADOPTION_AWAITS_PRIMARY,
                     "Siaga doesn't manage the estate yet: waiting until one city runs a primary"
