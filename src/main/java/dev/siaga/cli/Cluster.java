@@ -7,10 +7,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -101,6 +104,13 @@ record Cluster(String context, KubernetesClient client, String namespace) implem
         return asked(
                 object.getClass(),
                 () -> client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), mergePatch));
+    }
+
+    /** Sets one annotation, or removes it if the value is null. */
+    <T extends HasMetadata> T annotate(T object, String name, String value) {
+        return patch(
+                object,
+                Serialization.asJson(Map.of("metadata", Map.of("annotations", Collections.singletonMap(name, value)))));
     }
 
     /** One object of any kind by its name; empty when there is none. */

@@ -4,9 +4,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateMapping;
 import dev.siaga.rules.failover.model.Reason;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,15 +56,8 @@ final class ConfirmStoppedCommand extends ClusterCommand implements Runnable {
                 Words.bad("Another city will be promoted. If the primary in %s still runs, two cities accept writes."
                         .formatted(city)),
                 "Stop its database Pods or its machines first, and keep them from starting as primary.");
-        FailoverPolicy confirmed = cluster.patch(
-                policy,
-                Serialization.asJson(Map.of(
-                        "metadata",
-                        Map.of(
-                                "annotations",
-                                Map.of(
-                                        EstateMapping.CONFIRMED_STOPPED,
-                                        status.epoch().toString())))));
+        FailoverPolicy confirmed = cluster.annotate(
+                policy, EstateMapping.CONFIRMED_STOPPED, status.epoch().toString());
         output().lines(List.of(
                 "confirmed that the primary of epoch %d in %s has stopped: kubectl siaga status shows the failover"
                         .formatted(status.epoch(), city)));

@@ -3,10 +3,8 @@ package dev.siaga.cli;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateMapping;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -70,10 +68,7 @@ final class DiscardCommand extends EstateCommand implements Runnable {
                 .map(FailoverPolicyStatus::discard)
                 .filter(pending -> id.equals(pending.id()))
                 .map(pending -> {
-                    cluster.patch(
-                            city.policy(),
-                            Serialization.asJson(
-                                    Map.of("metadata", Map.of("annotations", Map.of(EstateMapping.APPROVED, id)))));
+                    cluster.annotate(city.policy(), EstateMapping.APPROVED, id);
                     return "approved in %s: the data of %s may go"
                             .formatted(city.context(), Words.plain(String.join(", ", pending.members())));
                 });

@@ -9,12 +9,9 @@ import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -127,10 +124,7 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
     }
 
     private static void bar(Cluster cluster, CityCluster own, String why) {
-        cluster.patch(
-                own,
-                Serialization.asJson(Map.of(
-                        "metadata", Map.of("annotations", Collections.singletonMap(EstateMapping.BARRED, why)))));
+        cluster.annotate(own, EstateMapping.BARRED, why);
     }
 
     /** The fence is closed when every member is seen not to accept writes; what can't be seen is never taken for closed. */

@@ -140,7 +140,11 @@ public sealed interface Observation {
         /** Siaga had closed them, and somebody else opened them again. */
         REOPENED,
         /** Somebody else has closed them. */
-        CLOSED_BY_OTHERS
+        CLOSED_BY_OTHERS;
+
+        public boolean closed() {
+            return this == CLOSED || this == CLOSED_BY_OTHERS;
+        }
     }
 
     /** What a standby cluster follows: empty host when it only restores from an archive. */
@@ -148,6 +152,10 @@ public sealed interface Observation {
 
     default List<Member> members() {
         return this instanceof Observed o ? o.members() : List.of();
+    }
+
+    default Stream<Member.Running> runningMembers() {
+        return members().stream().filter(Member.Running.class::isInstance).map(Member.Running.class::cast);
     }
 
     default Optional<Settings> settings() {
@@ -267,10 +275,7 @@ public sealed interface Observation {
     }
 
     private Optional<Member.Running> running(String name) {
-        return members().stream()
-                .filter(m -> m instanceof Member.Running r && r.name().equals(name))
-                .map(Member.Running.class::cast)
-                .findFirst();
+        return runningMembers().filter(m -> m.name().equals(name)).findFirst();
     }
 
     /**

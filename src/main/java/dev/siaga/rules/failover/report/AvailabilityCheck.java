@@ -111,7 +111,7 @@ public final class AvailabilityCheck {
         if (s.observation()
                 .settings()
                 .map(Observation.Settings::writes)
-                .filter(writes -> writes == Observation.Writes.CLOSED || writes == Observation.Writes.CLOSED_BY_OTHERS)
+                .filter(Observation.Writes::closed)
                 .isPresent()) {
             return Writes.CLOSED;
         }

@@ -131,8 +131,8 @@ public final class HeartbeatFactory {
     private static Set<String> with(Member.Running leader, Observation observation) {
         return Stream.concat(
                         Stream.of(leader.name()),
-                        observation.members().stream()
-                                .filter(Member.Running.class::isInstance)
+                        observation
+                                .runningMembers()
                                 .map(Member::name)
                                 .filter(leader.followers().caughtUp()::contains))
                 .collect(Collectors.toUnmodifiableSet());

@@ -19,10 +19,7 @@ public final class OldPrimary {
      * @param recorded the last primary that the quorum knows of
      */
     public static Optional<Member.Running> running(Snapshot s, Optional<LastPrimary> recorded) {
-        List<Member.Running> running = s.observation().members().stream()
-                .filter(Member.Running.class::isInstance)
-                .map(Member.Running.class::cast)
-                .toList();
+        List<Member.Running> running = s.observation().runningMembers().toList();
         boolean watched = s.lastPrimary()
                 .filter(seen -> running.stream().allMatch(member -> member.timeline() <= seen.timeline()))
                 .isPresent();

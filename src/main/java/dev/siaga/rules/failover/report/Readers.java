@@ -28,9 +28,8 @@ public final class Readers {
 
     /** The members of this city that run, however old their data is. */
     public static List<Member.Running> running(Snapshot s) {
-        return s.observation().members().stream()
-                .filter(Member.Running.class::isInstance)
-                .map(Member.Running.class::cast)
+        return s.observation()
+                .runningMembers()
                 .filter(member -> member.canLead() && !SystemIdMismatch.substitutes(s, member))
                 .toList();
     }

@@ -38,7 +38,7 @@ public final class Writability {
             return Optional.of(OutageCause.COMMITS_WAITED);
         }
         return settings.map(Observation.Settings::writes)
-                .filter(writes -> writes == Observation.Writes.CLOSED || writes == Observation.Writes.CLOSED_BY_OTHERS)
+                .filter(Observation.Writes::closed)
                 .map(_ -> OutageCause.WRITES_CLOSED);
     }
 
