@@ -41,6 +41,14 @@ public record WriteProbe(List<Attempt> attempts, boolean answersCount) {
                 .toList();
     }
 
+    /** The writes that any member accepted, as if one client had sent them. */
+    public Journal accepted() {
+        return new Journal(attempts.stream()
+                .filter(attempt -> attempt.outcome() == Outcome.ACCEPTED)
+                .sorted(Comparator.comparingLong(Attempt::done))
+                .toList());
+    }
+
     /** How long two or more cities accepted writes at once; any overlap, however short, is at least 1. */
     public long dualWriterMillis() {
         return Math.ceilDiv(overlapMicros(intervals()), 1_000);

@@ -28,7 +28,7 @@ public final class DemoMain {
     /** The policy's RTO is what is promised; the aim is what the timing adds up to on an idle machine. */
     private static final double RTO_SECONDS = 60;
 
-    private static final double AIM_SECONDS = 22;
+    private static final double AIM_SECONDS = 29;
     private static final long MEMORY_MEBIBYTES = 6 * 1024;
 
     /** Percona's operator adds a pgBackRest repository to each city. CloudNativePG has a JVM for the agent in each instance. */
@@ -85,7 +85,9 @@ public final class DemoMain {
 
     /** One operator in each city: six JVMs beside three clusters starve two processors, so that permits expire. */
     private static Layout layout(List<String> words) {
-        return (words.contains("2") ? Layout.TWO : Layout.THREE).withOperators(1);
+        return (words.contains("2") ? Layout.TWO : Layout.THREE)
+                .withOperators(1)
+                .withDefaultPolicy();
     }
 
     private Verdict powerCut() throws Exception {
@@ -119,19 +121,21 @@ public final class DemoMain {
 
     /**
      * The most that one client couldn't write, from its first commit until now, apart from the outage that the power cut
-     * began. The client in the city without power counts only until then.
+     * began. The client in the city without power counts only until then. The write probes cover the time before the clients.
      */
     private Duration unplannedOutage(Instant cut) {
         var end = Instant.now();
+        var probed = running.judges().probe().accepted();
         var most = Duration.ZERO;
         for (City city : running.lab().everyCity()) {
             var journal = running.judges().journal(city);
-            var outage = journal.outage(journal.commits().getFirst(), cut);
+            var first = journal.commits().getFirst();
+            var outage = journal.outage(first, cut);
             var recovery = journal.recoveryAfter(cut).filter(_ -> clients.contains(city));
             if (recovery.isPresent()) {
                 outage = outage.plus(journal.outage(cut.plus(recovery.get()), end));
             }
-            most = Longer.of(most, outage);
+            most = Longer.of(most, outage.plus(probed.outage(probed.commits().getFirst(), first)));
         }
         return most;
     }

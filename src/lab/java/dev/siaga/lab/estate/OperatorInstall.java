@@ -3,6 +3,7 @@ package dev.siaga.lab.estate;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.lab.Layout;
+import dev.siaga.lab.NewKinds;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.Release;
@@ -31,6 +32,7 @@ public final class OperatorInstall {
     static final String POLICY_NAME = "orders/orders";
     private static final Template OPERATOR = Template.read("src/test/resources/lab/siaga/city.yaml");
     private static final Template POLICY = Template.read("src/test/resources/lab/siaga/policy.yaml");
+    private static final Template SHORT_TIMEOUTS = Template.read("src/test/resources/lab/siaga/short-timeouts.yaml");
     private static final Template SERVICES = Template.read("src/test/resources/lab/siaga/services.yaml");
     private static final Template CAPACITY = Template.read("src/test/resources/lab/siaga/capacity.yaml");
     private static final Template REPORTING = Template.read("src/test/resources/lab/siaga/reporting.yaml");
@@ -120,17 +122,9 @@ public final class OperatorInstall {
 
     private static Path estate(Lab lab, Maker maker, Path file, Template... parts) {
         var cities = lab.everyCity();
-        // The Pods of other operators of Patroni have no guards, so Siaga would ask before each rewind.
-        var discard = maker == Maker.MANIFESTS || maker.name().equals("cloudnativepg") ? "Keep" : "Delete";
         var text = POLICY.filled(Map.of(
-                        "cities",
-                        names(cities),
-                        "first",
-                        cities.getFirst().name(),
-                        "discard",
-                        discard,
-                        "timing",
-                        maker.timing()))
+                        "cities", names(cities), "first", cities.getFirst().name()))
+                + optionalFields(lab.layout(), maker)
                 + lab.layout().witness().map("  witness: %s\n"::formatted).orElse("")
                 + cities.stream()
                         .map(city -> CITY.filled(wordsOf(lab, maker, city, parts)))
@@ -140,6 +134,14 @@ public final class OperatorInstall {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static String optionalFields(Layout layout, Maker maker) {
+        boolean cloudNativePg = maker.name().equals("cloudnativepg");
+        // The Pods of other operators of Patroni have no guards, so Siaga would ask before each rewind.
+        var discard = maker == Maker.MANIFESTS || cloudNativePg ? "" : "  discard: Delete\n";
+        var timing = layout.defaultPolicy() && !cloudNativePg ? "" : "  " + maker.timing() + "\n";
+        return discard + timing + (layout.defaultPolicy() ? "" : SHORT_TIMEOUTS.filled(Map.of()));
     }
 
     private static Map<String, String> wordsOf(Lab lab, Maker maker, City city, Template... parts) {
@@ -226,14 +228,7 @@ public final class OperatorInstall {
                     .v1()
                     .customResourceDefinitions()
                     .withName(kind + ".siaga.dev")
-                    .waitUntilCondition(
-                            crd -> crd != null
-                                    && crd.getStatus() != null
-                                    && crd.getStatus().getConditions().stream()
-                                            .anyMatch(c -> c.getType().equals("Established")
-                                                    && c.getStatus().equals("True")),
-                            30,
-                            TimeUnit.SECONDS);
+                    .waitUntilCondition(NewKinds::established, 30, TimeUnit.SECONDS);
         }
     }
 

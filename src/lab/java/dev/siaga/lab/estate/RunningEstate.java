@@ -57,15 +57,20 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
             Path runFolder, Layout layout, Maker maker, Consumer<Lab> more, Progress progress) throws IOException {
         var run = runFolder.toAbsolutePath();
         var lab = Lab.start(run, LabImages.withSiaga(maker, layout.release()), layout, progress);
+        Optional<Judges> judges = Optional.empty();
         try {
             var estate = Estate.deploy(lab, maker, progress);
             more.accept(lab);
+            // The probes start first, so that they see the adoption.
+            judges = Optional.of(Judges.start(estate, run));
             OperatorInstall.deploy(estate, progress);
-            var running = underLoad(lab, estate, run, ROWS_PER_SECOND);
+            var running = new RunningEstate(lab, estate, new Policies(lab), judges.get());
+            running.startWriters(ROWS_PER_SECOND);
             progress.say("a write probe and a writer of " + ROWS_PER_SECOND + " rows/s run in each city");
             return running;
         } catch (IOException | RuntimeException | AssertionError e) {
             progress.say("it didn't come up; logs are in " + lab.logs());
+            judges.ifPresent(Judges::close);
             lab.close();
             throw e;
         }
@@ -78,10 +83,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
 
     /** The same, whose writers write so many rows a second. */
     RunningEstate underLoad(Path folder, int rowsPerSecond) throws IOException {
-        return underLoad(lab, estate, folder, rowsPerSecond);
-    }
 
-    private static RunningEstate underLoad(Lab lab, Estate estate, Path folder, int rowsPerSecond) throws IOException {
         var running = new RunningEstate(lab, estate, new Policies(lab), Judges.start(estate, folder));
         running.startWriters(rowsPerSecond);
         return running;
@@ -90,8 +92,10 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     private void startWriters(int rowsPerSecond) throws IOException {
         for (City city : lab.everyCity()) {
             judges.startWriter(city, found("orders-rw", city, estate::writeAddress), rowsPerSecond);
+            // One after the other: JVMs that start together take the CPU time that the operators need for their
+            // permits.
+            awaitWrites(List.of(city), Duration.ofSeconds(30));
         }
-        awaitWrites(lab.everyCity(), Duration.ofSeconds(30));
     }
 
     /** In each city a reader that reads through the city's own Service. */
