@@ -71,7 +71,7 @@ public final class DemoMain {
                 .findFirst()
                 .map(Maker::named)
                 .orElse(Maker.MANIFESTS);
-        try (var running = RunningEstate.start(Path.of(args[0]), layout(words), maker, progress)) {
+        try (var running = RunningEstate.startWithProbesFirst(Path.of(args[0]), layout(words), maker, progress)) {
             Verdict verdict;
             try (var _ = new Narrator(running, progress)) {
                 verdict = new DemoMain(running, progress).powerCut();

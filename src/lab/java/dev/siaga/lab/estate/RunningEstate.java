@@ -40,7 +40,13 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
 
     /** The same, with databases that somebody's operator makes. */
     static RunningEstate start(Path runFolder, Layout layout, Maker maker, Progress progress) throws IOException {
-        return start(runFolder, layout, maker, _ -> {}, progress);
+        return start(runFolder, layout, maker, _ -> {}, false, progress);
+    }
+
+    /** The same, whose write probes see the adoption too. The operators then take longer to start. */
+    static RunningEstate startWithProbesFirst(Path runFolder, Layout layout, Maker maker, Progress progress)
+            throws IOException {
+        return start(runFolder, layout, maker, _ -> {}, true, progress);
     }
 
     /** The same, with the cities of a layout. */
@@ -50,20 +56,23 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
 
     static RunningEstate start(Path runFolder, Layout layout, Consumer<Lab> more, Progress progress)
             throws IOException {
-        return start(runFolder, layout, Maker.MANIFESTS, more, progress);
+        return start(runFolder, layout, Maker.MANIFESTS, more, false, progress);
     }
 
     private static RunningEstate start(
-            Path runFolder, Layout layout, Maker maker, Consumer<Lab> more, Progress progress) throws IOException {
+            Path runFolder, Layout layout, Maker maker, Consumer<Lab> more, boolean probesFirst, Progress progress)
+            throws IOException {
         var run = runFolder.toAbsolutePath();
         var lab = Lab.start(run, LabImages.withSiaga(maker, layout.release()), layout, progress);
         Optional<Judges> judges = Optional.empty();
         try {
             var estate = Estate.deploy(lab, maker, progress);
             more.accept(lab);
-            // The probes start first, so that they see the adoption.
-            judges = Optional.of(Judges.start(estate, run));
+            if (probesFirst) {
+                judges = Optional.of(Judges.start(estate, run));
+            }
             OperatorInstall.deploy(estate, progress);
+            judges = probesFirst ? judges : Optional.of(Judges.start(estate, run));
             var running = new RunningEstate(lab, estate, new Policies(lab), judges.get());
             running.startWriters(ROWS_PER_SECOND);
             progress.say("a write probe and a writer of " + ROWS_PER_SECOND + " rows/s run in each city");
@@ -83,7 +92,6 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
 
     /** The same, whose writers write so many rows a second. */
     RunningEstate underLoad(Path folder, int rowsPerSecond) throws IOException {
-
         var running = new RunningEstate(lab, estate, new Policies(lab), Judges.start(estate, folder));
         running.startWriters(rowsPerSecond);
         return running;
@@ -92,8 +100,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     private void startWriters(int rowsPerSecond) throws IOException {
         for (City city : lab.everyCity()) {
             judges.startWriter(city, found("orders-rw", city, estate::writeAddress), rowsPerSecond);
-            // One after the other: JVMs that start together take the CPU time that the operators need for their
-            // permits.
+            // One at a time: JVMs that start together take the CPU time that renewals need.
             awaitWrites(List.of(city), Duration.ofSeconds(30));
         }
     }
