@@ -14,6 +14,7 @@ import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.LastPrimary;
 import dev.siaga.rules.failover.model.Loss;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.PrimaryChange;
@@ -24,8 +25,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class EarlierDocumentsTest {
     private static final Path EARLIER = Path.of("src/test/resources/compat/quorum");
+    private static final Path WITH_OUTAGES = Path.of("src/test/resources/compat/quorum-40ce7b8d");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Map<String, String> KEYS =
             Map.of("holder", "holder", "epoch", "epoch", "beacon", "cities/jakarta", "move", "moves/41");
@@ -83,6 +87,26 @@ class EarlierDocumentsTest {
     }
 
     @Test
+    void the_documents_of_40ce7b8d_mean_the_same() {
+        Map<String, String> documents = new TreeMap<>(Map.of(OutagesDocument.NAME, stored(WITH_OUTAGES, "outages")));
+        KEYS.forEach((name, key) -> documents.put(key, stored(WITH_OUTAGES, name)));
+
+        QuorumReading read = reading(documents);
+
+        assertEquals(Optional.empty(), read.unreadable());
+        assertEquals(
+                new FailoverConditions(Optional.of("Patroni is paused"), new Lsn(950), true),
+                read.epoch().orElseThrow().conditions());
+        assertEquals(64, read.beacons().get(JAKARTA).unreplayed());
+        assertTrue(read.beacons().get(JAKARTA).standing().primaryUnreachable());
+        assertEquals(
+                Optional.of(new LastPrimary("orders-db-1", 2)),
+                read.moves().getFirst().primaries().before());
+        assertEquals(OptionalLong.of(16), read.outages().getFirst().lostBytes());
+        assertEquals(stored(WITH_OUTAGES, "outages"), OutagesDocument.write(read.outages()));
+    }
+
+    @Test
     void whatANewerVersionAddsIsPassedOver() throws IOException {
         Map<String, String> newer = new TreeMap<>();
         for (var document : earlier().entrySet()) {
@@ -98,11 +122,12 @@ class EarlierDocumentsTest {
     @ParameterizedTest
     @ValueSource(strings = {"holder", "epoch", "beacon", "move"})
     void allThatAnEarlierVersionReadsIsStillWritten(String name) throws IOException {
-        String text = earlier(name);
-        String now =
-                QuorumDocuments.write(QuorumDocuments.read(text, typeOf(name)).orElseThrow());
+        for (String text : List.of(earlier(name), stored(WITH_OUTAGES, name))) {
+            String now = QuorumDocuments.write(
+                    QuorumDocuments.read(text, typeOf(name)).orElseThrow());
 
-        assertEquals(JSON.readTree(text), onlyWhatWasKnown(JSON.readTree(now), JSON.readTree(text)));
+            assertEquals(JSON.readTree(text), onlyWhatWasKnown(JSON.readTree(now), JSON.readTree(text)));
+        }
     }
 
     /** What the first version may leave out, any later one has to do without. */
@@ -143,8 +168,12 @@ class EarlierDocumentsTest {
     }
 
     private static String earlier(String name) {
+        return stored(EARLIER, name);
+    }
+
+    private static String stored(Path folder, String name) {
         try {
-            return Files.readString(EARLIER.resolve(name + ".json")).strip();
+            return Files.readString(folder.resolve(name + ".json")).strip();
         } catch (IOException e) {
             throw new AssertionError(e);
         }
