@@ -2,7 +2,7 @@
 ##@ Lab
 RUN ?= run/lab
 # The release from which the upgrade is tested.
-EARLIER = 74311047
+EARLIER = 202e1d7d
 
 # What Siaga's image is built on. It needs the network, and the lab's sandbox has none.
 .PHONY: image-base

@@ -12,7 +12,7 @@ public record Release(String tag) {
     public static final Release THIS = new Release("latest");
 
     /** The one from which the upgrade is tested. tools/lab.mk names it too. */
-    public static final Release EARLIER = new Release("74311047");
+    public static final Release EARLIER = new Release("202e1d7d");
 
     /** Its source tree, in which it is built. */
     public Path root() {
@@ -30,10 +30,5 @@ public record Release(String tag) {
 
     public String image() {
         return "ghcr.io/siaga-dev/siaga:" + tag;
-    }
-
-    /** Removes the fields of the lab's estate that this release doesn't have. */
-    public String known(String manifests) {
-        return equals(THIS) ? manifests : manifests.replaceAll("\n  discard: \\w+|, postgresSecret: [\\w-]+", "");
     }
 }

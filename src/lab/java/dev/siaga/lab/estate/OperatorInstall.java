@@ -130,7 +130,7 @@ public final class OperatorInstall {
                         .map(city -> CITY.filled(wordsOf(lab, maker, city, parts)))
                         .collect(Collectors.joining());
         try {
-            return Files.writeString(file, lab.layout().release().known(text));
+            return Files.writeString(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
