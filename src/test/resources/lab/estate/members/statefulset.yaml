@@ -71,8 +71,9 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 3
             terminationGracePeriodSeconds: 1
+          # Enough CPU that the scheduler puts the operator on another Node: all Nodes share the machine's cores equally.
           resources:
-            requests: {cpu: 100m, memory: 256Mi}
+            requests: {cpu: 400m, memory: 256Mi}
           volumeMounts:
             - {name: data, mountPath: /var/lib/orders-db}
   volumeClaimTemplates:

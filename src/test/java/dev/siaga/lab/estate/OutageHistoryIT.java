@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,11 @@ import org.junit.jupiter.api.Test;
 class OutageHistoryIT extends WaitingCommitsScenario {
     /** Polls are up to 4 s apart, and a client needs a moment to connect again. */
     private static final double TOLERANCE_SECONDS = 5;
+
+    @BeforeEach
+    void default_lease() {
+        useDefaultLease();
+    }
 
     @Test
     @Order(1)

@@ -91,6 +91,7 @@ class SynchronousIT extends WaitingCommitsScenario {
     @Order(5)
     @Fault("sync-local-switchover")
     void a_switchover_inside_the_city_and_a_deleted_primary_pod_keep_the_primary_in_its_city() throws Exception {
+        useDefaultLease();
         var candidate = running().estate().replica(old());
         var switched = localOutage(
                 () -> PatroniRest.switchover(running().estate().primary().orElseThrow(), candidate.pod()));
@@ -122,6 +123,7 @@ class SynchronousIT extends WaitingCommitsScenario {
     @Order(6)
     @Fault("sync-unreachable")
     void a_primary_that_no_standby_city_can_connect_to_hands_over_without_a_loss() throws Exception {
+        useDefaultLease();
         faultBegins();
         running().estate().pointStreams(old(), "nobody");
         Superuser.ask(
