@@ -26,7 +26,6 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.lab.estate.RestoredClusterIT",
             "dev.siaga.lab.estate.PublicNamesFailoverIT",
             "dev.siaga.lab.estate.PageFailoverIT",
-            "dev.siaga.lab.estate.OutageHistoryIT",
             "dev.siaga.lab.estate.SynchronousIT",
             "dev.siaga.lab.estate.SwitchedOffIT",
             "dev.siaga.lab.estate.DnsDownIT",

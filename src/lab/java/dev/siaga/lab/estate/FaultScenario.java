@@ -50,7 +50,6 @@ abstract class FaultScenario {
     /** Scenarios move the primary so often that it becomes up to eight times as long. */
     static final Duration DOWN_AFTER = Duration.ofSeconds(3);
 
-    private static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
     private static final Duration UNNOTICED = Duration.ofSeconds(4);
 
     /** Those of each city's databases, which can be filled. */
@@ -153,21 +152,6 @@ abstract class FaultScenario {
     /** A city whose database is down gives primacy up after {@link #DOWN_AFTER}. */
     void giveUpSoon() {
         patchPolicy("{\"databaseDownAfter\": \"%ds\"}".formatted(DOWN_AFTER.toSeconds()));
-    }
-
-    /**
-     * For a scenario that measures an outage in which no lease expires. On a busy machine the lab's short lease can expire
-     * too, and the outage would be that of another failover.
-     */
-    void useDefaultLease() {
-        patchPolicy("{\"lease\": {\"duration\": null, \"renewEvery\": null}}");
-        running.until(
-                "the default lease to be recorded",
-                PATIENCE,
-                () -> running.policies()
-                        .record(old)
-                        .filter(record -> record.lease().equals(DEFAULT_LEASE))
-                        .isPresent());
     }
 
     String configure(City city, String change) throws Exception {

@@ -98,12 +98,6 @@ public final class Policies {
         specs.forEach((city, spec) -> Specs.replace(policy(city), spec));
     }
 
-    /** Each city's policy keeps only its required fields, so that the API server fills in every default. */
-    void useDefaults() {
-        specs().forEach((city, spec) -> Specs.replace(
-                policy(city), Map.of("cities", spec.cities(), "preferredPrimary", spec.preferredPrimary())));
-    }
-
     /** Each city's policy asks for this, and for nothing else. */
     void replace(Object spec) {
         lab.everyCity().forEach(city -> Specs.replace(policy(city), spec));

@@ -33,6 +33,8 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
     /** For each city: one that returns may have to be cloned anew on a busy machine. */
     private static final Duration TO_SETTLE = Duration.ofSeconds(50);
 
+    private static final Duration BETWEEN_POLLS = Duration.ofSeconds(1);
+
     /** Brings three cities up; Jakarta is primary. */
     public static RunningEstate start(Path runFolder, Progress progress) throws IOException {
         return start(runFolder, Layout.THREE, progress);
@@ -183,7 +185,16 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
         return untilFound(
                 "one primary that every city agrees on, everything else streaming",
                 TO_SETTLE.multipliedBy(lab.everyCity().size()),
-                this::settled);
+                this::settledOrPause);
+    }
+
+    /** Each question costs a Patroni CPU time that it needs to heal. */
+    private Optional<City> settledOrPause() throws InterruptedException {
+        var primary = settled();
+        if (primary.isEmpty()) {
+            Thread.sleep(BETWEEN_POLLS);
+        }
+        return primary;
     }
 
     /** Every road is open, every city has power and its operators are back. */
@@ -222,7 +233,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
         until(
                 expected + " to be primary and the estate whole",
                 atMost,
-                () -> settled().filter(expected::equals).isPresent());
+                () -> settledOrPause().filter(expected::equals).isPresent());
     }
 
     /** Waits until the writer of a city, having felt a fault, is told a commit again; returns how long after the fault that was, which is a promise on any machine. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.lab.City;
+import dev.siaga.lab.Layout;
 import dev.siaga.lab.client.LaggingConsumer;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,6 +25,11 @@ class LaggingConsumerIT extends FaultScenario {
     private static final Duration RTO = Duration.ofSeconds(60);
     private static final String DELAY = "{\"postgresql\": {\"recovery_conf\": {\"recovery_min_apply_delay\": %s}}}";
     private static final String LOGIN = "{\"spec\": {\"patroni\": {\"postgresSecret\": %s}}}";
+
+    @Override
+    Layout layout() {
+        return super.layout().withDefaultPolicy();
+    }
 
     @Test
     @Order(1)

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Move;
 import dev.siaga.lab.City;
+import dev.siaga.lab.Layout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,9 +22,9 @@ class OutageHistoryIT extends WaitingCommitsScenario {
     /** Polls are up to 4 s apart, and a client needs a moment to connect again. */
     private static final double TOLERANCE_SECONDS = 5;
 
-    @BeforeEach
-    void default_lease() {
-        useDefaultLease();
+    @Override
+    Layout layout() {
+        return super.layout().withDefaultPolicy();
     }
 
     @Test

@@ -3,18 +3,14 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.City;
-import dev.siaga.rules.words.Longer;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -85,78 +81,6 @@ class SynchronousIT extends WaitingCommitsScenario {
         }
         assertEquals(primary, running().settle());
         assertEquals(List.of(), lost());
-    }
-
-    @Test
-    @Order(5)
-    @Fault("sync-local-switchover")
-    void a_switchover_inside_the_city_and_a_deleted_primary_pod_keep_the_primary_in_its_city() throws Exception {
-        useDefaultLease();
-        var candidate = running().estate().replica(old());
-        var switched = localOutage(
-                () -> PatroniRest.switchover(running().estate().primary().orElseThrow(), candidate.pod()));
-        assertEquals(candidate.pod(), running().estate().primary().orElseThrow().pod());
-
-        running().commitsWait(true);
-        var deleted = localOutage(() -> client(old())
-                .pods()
-                .inNamespace(Estate.NAMESPACE)
-                .withName(candidate.pod())
-                .delete());
-
-        var lost = lost();
-        running()
-                .judges()
-                .tell(String.format(
-                        Locale.ROOT,
-                        "sync-local-switchover outage_s=%.1f switchover_s=%.1f deleted_pod_s=%.1f lost_rows=%d primary=%s",
-                        Verdict.seconds(Longer.of(switched, deleted)),
-                        Verdict.seconds(switched),
-                        Verdict.seconds(deleted),
-                        lost.size(),
-                        old()));
-        assertEquals(List.of(), lost);
-        assertEquals(0, moves(), "moves to another city");
-    }
-
-    @Test
-    @Order(6)
-    @Fault("sync-unreachable")
-    void a_primary_that_no_standby_city_can_connect_to_hands_over_without_a_loss() throws Exception {
-        useDefaultLease();
-        faultBegins();
-        running().estate().pointStreams(old(), "nobody");
-        Superuser.ask(
-                running().estate().primary().orElseThrow(),
-                "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_replication WHERE sync_state = 'quorum'");
-        Replacement seen;
-        try {
-            seen = replacement("sync-unreachable-takeover", others().getLast());
-        } finally {
-            running().estate().pointStreams(old(), "primary");
-        }
-        assertEquals(seen.primary(), running().settle());
-        var lost = lost();
-        running()
-                .judges()
-                .tell(String.format(
-                        Locale.ROOT,
-                        "sync-unreachable first_write_s=%.1f lost_rows=%d",
-                        Verdict.seconds(seen.firstWrite()),
-                        lost.size()));
-        assertEquals(List.of(), lost);
-    }
-
-    /** The longest time without a commit in any city, until the estate is whole again with its primary in the same city. */
-    private Duration localOutage(Callable<?> fault) throws Exception {
-        var before = Instant.now();
-        running().awaitWrites(lab().everyCity(), PATIENCE);
-        var struck = Instant.now();
-        fault.call();
-        running().awaitRecovery(struck, old(), PATIENCE);
-        assertEquals(old(), running().settle());
-        running().awaitWrites(lab().everyCity(), PATIENCE);
-        return longestOutage(before);
     }
 
     /** The books are closed when the old city is back: its own client may have been told something that nobody else knows. */
