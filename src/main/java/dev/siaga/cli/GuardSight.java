@@ -25,34 +25,13 @@ final class GuardSight {
 
     List<GuardPart> parts(EstateKey key, LocalCity local, boolean dryRun) {
         AdmissionManifest manifest = AdmissionManifest.read(cluster.client());
-        GuardPart estates = estates(key, AdmissionManifest.binding(key, local));
+        GuardPart estates = binding(AdmissionManifest.binding(key, local));
         Stream<GuardPart> installed = Stream.of(
                 policy(manifest.policyFor(local)),
                 policy(manifest.watch()),
                 binding(manifest.watchBinding()),
                 dryRun && estates.state() == State.MISSING ? new GuardPart(estates.name(), State.AWAITED) : estates);
         return Stream.concat(installed, keptPermit(key)).toList();
-    }
-
-    /** An operator of an earlier version goes by a binding of another name. */
-    private GuardPart estates(EstateKey key, ValidatingAdmissionPolicyBinding wanted) {
-        GuardPart own = binding(wanted);
-        if (own.state() != State.MISSING) {
-            return own;
-        }
-        ValidatingAdmissionPolicyBinding earlier = cluster.asked(
-                ValidatingAdmissionPolicyBinding.class,
-                () -> cluster.client()
-                        .resources(ValidatingAdmissionPolicyBinding.class)
-                        .withName(key.earlierBindingName())
-                        .get());
-        return earlier != null && AdmissionManifest.binds(earlier, key)
-                ? binding(new ValidatingAdmissionPolicyBindingBuilder(wanted)
-                        .editMetadata()
-                        .withName(key.earlierBindingName())
-                        .endMetadata()
-                        .build())
-                : own;
     }
 
     /** A permit changes all the time and may be missing: told is only that somebody has deleted it. */

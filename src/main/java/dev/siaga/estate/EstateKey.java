@@ -62,11 +62,6 @@ public record EstateKey(String namespace, String policy) {
         return name.length() <= LONGEST_NAME ? name : shortened(name);
     }
 
-    /** What earlier versions called it. Of {@code shop/eu-db} and {@code shop-eu/db} it is the same. */
-    public String earlierBindingName() {
-        return "siaga-primacy-" + namespace + "-" + policy;
-    }
-
     private String dotted() {
         return namespace + "." + policy;
     }

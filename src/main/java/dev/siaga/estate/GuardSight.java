@@ -23,17 +23,10 @@ public final class GuardSight {
     private volatile long checkedAt;
     private volatile boolean changed = true;
     private volatile Optional<LocalCity.Scope> scope = Optional.empty();
-    private final Superseding superseding;
 
     GuardSight(OperatorClock clock) {
         this.clock = clock;
         this.checkedAt = clock.nanoTime();
-        this.superseding = new Superseding(clock);
-    }
-
-    /** How far the binding that an earlier version made has been done without. */
-    public Superseding superseding() {
-        return superseding;
     }
 
     /** Whose Patroni the guard judges: fixed when it was set, in an object that nobody may write who may only write in one namespace. */

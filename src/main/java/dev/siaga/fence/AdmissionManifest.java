@@ -148,19 +148,11 @@ public record AdmissionManifest(
                 .build();
     }
 
-    /** Whose Patroni a binding was made for; empty for one of an earlier version. */
+    /** Whose Patroni a binding was made for; empty if somebody has removed that annotation. */
     static Optional<LocalCity.Scope> scope(ValidatingAdmissionPolicyBinding binding) {
         return Optional.ofNullable(binding.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(SCOPE))
                 .flatMap(LocalCity.Scope::of);
-    }
-
-    /** Whether a binding judges by this estate's permit. Its name doesn't say so: those that earlier versions gave may fit two estates. */
-    public static boolean binds(ValidatingAdmissionPolicyBinding binding, EstateKey key) {
-        return Optional.ofNullable(binding.getSpec().getParamRef())
-                .filter(permit -> key.permitName().equals(permit.getName()))
-                .filter(permit -> key.namespace().equals(permit.getNamespace()))
-                .isPresent();
     }
 
     private static LabelSelector selector(String label, String value) {

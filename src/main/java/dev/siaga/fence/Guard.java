@@ -3,7 +3,6 @@ package dev.siaga.fence;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.LocalCity;
 import dev.siaga.fence.GuardPart.Finding;
 import dev.siaga.fence.GuardPart.Finding.Broken;
 import dev.siaga.fence.GuardPart.Finding.Kept;
@@ -98,9 +97,7 @@ public class Guard {
         Finding found = gravest(
                 shared(),
                 ofComponent(estate),
-                bound(
-                        estate,
-                        calm && listedSound(estate) ? new Stands() : own(estate).ensure()),
+                calm && listedSound(estate) ? new Stands() : own(estate).ensure(),
                 permit(estate));
         boolean anew = estate.guard().kept(found instanceof Kept(String what) ? Optional.of(what) : Optional.empty());
         switch (found) {
@@ -153,8 +150,7 @@ public class Guard {
     }
 
     private Finding look(EstateRuntime estate) {
-        return gravest(
-                lookAtShared(), ofComponent(estate), bound(estate, own(estate).ensure()));
+        return gravest(lookAtShared(), ofComponent(estate), own(estate).ensure());
     }
 
     private Finding ofComponent(EstateRuntime estate) {
@@ -206,13 +202,6 @@ public class Guard {
                 part(manifest.primacy()).ensure());
     }
 
-    /** The estate's own binding and, until that is in force, the one that an earlier version made. */
-    private Finding bound(EstateRuntime estate, Finding own) {
-        boolean stands = own instanceof Stands || own instanceof Kept;
-        boolean earlier = earlier(estate.key()).follow(estate.guard().superseding(), stands);
-        return own instanceof PutBack && earlier ? new Stands() : own;
-    }
-
     /** Whether the estate's own binding stands, by a list that serves all estates. Anything else is looked at closely. */
     private boolean listedSound(EstateRuntime estate) {
         return listed.of(estate)
@@ -220,10 +209,6 @@ public class Guard {
                         && found.hasFinalizer(AdmissionManifest.IN_FORCE)
                         && stands(found, estate))
                 .isPresent();
-    }
-
-    private EarlierBinding earlier(EstateKey estate) {
-        return new EarlierBinding(bindings(), estate);
     }
 
     private GuardPart<ValidatingAdmissionPolicyBinding> own(EstateRuntime estate) {
@@ -235,22 +220,8 @@ public class Guard {
     }
 
     private boolean stands(ValidatingAdmissionPolicyBinding present, EstateRuntime estate) {
-        Optional<LocalCity.Scope> made = AdmissionManifest.scope(present);
-        estate.guard().guards(made);
-        boolean same = AdmissionManifest.same(present, wanted(estate));
-        if (same && made.isEmpty()) {
-            note(present, estate);
-        }
-        return same;
-    }
-
-    /** An earlier version didn't write down for whom it was made: that is no fault of the fence, and what can't be written now is tried again. */
-    private void note(ValidatingAdmissionPolicyBinding present, EstateRuntime estate) {
-        try {
-            bindings().resource(over(present, wanted(estate))).update();
-        } catch (KubernetesClientException e) {
-            LOG.debugf(e, "estate=%s its scope isn't noted yet", estate.key());
-        }
+        estate.guard().guards(AdmissionManifest.scope(present));
+        return AdmissionManifest.same(present, wanted(estate));
     }
 
     private static ValidatingAdmissionPolicyBinding wanted(EstateRuntime estate) {
@@ -298,11 +269,11 @@ public class Guard {
                                 .filter(Guard::usesComponent)
                                 .count()
                         == 1;
-        boolean own = part(AdmissionManifest.blankBinding(estate)).letGo();
+        boolean was = part(AdmissionManifest.blankBinding(estate)).letGo();
         if (lastOfComponent) {
             part(manifest.cloudNativePg()).release();
         }
-        boolean was = earlier(estate).letGo() || own;
+
         if (!guardsAnother(estate)) {
             part(manifest.primacy()).release();
         }
@@ -320,9 +291,7 @@ public class Guard {
                 .anyMatch(this::binds);
     }
 
-    /** Whether an estate has a binding, under either of its names. */
     public boolean binds(EstateKey estate) {
-        return bindings().withName(estate.bindingName()).get() != null
-                || earlier(estate).present().isPresent();
+        return bindings().withName(estate.bindingName()).get() != null;
     }
 }

@@ -49,10 +49,7 @@ public class GuardWatch {
     }
 
     private static void changed(EstateRuntime estate, String binding) {
-        if (binding.equals(estate.key().earlierBindingName())) {
-            estate.guard().superseding().changed();
-            estate.guard().changed();
-        } else if (binding.equals(estate.key().bindingName())) {
+        if (binding.equals(estate.key().bindingName())) {
             estate.guard().changed();
         }
     }

@@ -44,13 +44,6 @@ public class Permits {
         public boolean kept() {
             return object.filter(Lease::isMarkedForDeletion).isPresent();
         }
-
-        /** Whether a deletion would take it away at once. A finalizer can't be added to what is being deleted already. */
-        boolean unprotected() {
-            return object.filter(
-                            lease -> !lease.isMarkedForDeletion() && !lease.hasFinalizer(AdmissionManifest.IN_FORCE))
-                    .isPresent();
-        }
     }
 
     /** Reads from the API server itself, never from a cache: this read is also the proof that the server is alive. */
@@ -72,13 +65,6 @@ public class Permits {
                         render(estate, city, expected, next, length),
                         expected.object().isEmpty())
                 .map(lease -> new Stored(next, Optional.of(lease)));
-    }
-
-    /** Gives a permit of an earlier version what keeps it in force. One that is extended gets it by that; a standby city's may not be written for months. */
-    public void protect(Stored stored) {
-        if (stored.unprotected() && !(stored.permit() instanceof Permit.Absent)) {
-            written(lasting(new LeaseBuilder(stored.object().orElseThrow()).build()), false);
-        }
     }
 
     private Optional<Lease> written(Lease lease, boolean first) {

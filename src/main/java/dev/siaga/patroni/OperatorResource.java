@@ -66,10 +66,7 @@ public class OperatorResource {
                     .ifPresent(upkeep -> lacking.setAll(upkeep.document()));
             undone(estate, maker).ifPresent(follow -> lacking.setAll(follow.document()));
         }
-        Optional<String> refusal = lacking.isEmpty() ? write(city, maker, lacking) : change(city, maker, lacking);
-        return refusal.isEmpty() && acts && estate.permit() instanceof Permit.Primary && hasRemainder(city, maker)
-                ? write(city, maker, ResourcePatch.withoutStandbyCluster())
-                : refusal;
+        return lacking.isEmpty() ? write(city, maker, lacking) : change(city, maker, lacking);
     }
 
     /**
@@ -86,13 +83,6 @@ public class OperatorResource {
     private static Optional<ConfigPatch> follow(StandbyCluster upstream, LocalCity city) {
         return upstream.host()
                 .map(host -> ConfigPatch.follow(host, upstream.port().orElse(5432), city.slot()));
-    }
-
-    private boolean hasRemainder(LocalCity city, Maker maker) {
-        GenericKubernetesResource resource = resource(city, maker).get();
-        return resource != null
-                && !Boolean.TRUE.equals(resource.get("spec", "standby", "enabled"))
-                && resource.get("spec", "patroni", "dynamicConfiguration", "standby_cluster") != null;
     }
 
     private boolean standsBy(LocalCity city, Maker maker) {

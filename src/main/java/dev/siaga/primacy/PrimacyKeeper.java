@@ -71,8 +71,6 @@ public class PrimacyKeeper {
         if (held(estate).isEmpty()) {
             if (!estate.permitSight().isFinal()) {
                 PermitRequest.timed(estate, () -> permits.seal(estate, stored));
-            } else {
-                permits.protect(stored);
             }
             publish(estate, session);
         } else if (proveHolding(estate, stored.permit(), session, timing)) {

@@ -10,7 +10,6 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.fence.GuardIT",
             "dev.siaga.fence.PrimacyAdmissionIT",
             "dev.siaga.fence.ConfigurationAdmissionIT",
-            "dev.siaga.fence.MakersConfigurationIT",
-            "dev.siaga.fence.EarlierBindingIT"
+            "dev.siaga.fence.MakersConfigurationIT"
         })
 class FencesIT {}

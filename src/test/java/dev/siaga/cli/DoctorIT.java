@@ -179,21 +179,6 @@ class DoctorIT extends SpoiledCity {
     }
 
     @Test
-    void a_binding_that_an_earlier_operator_made_is_as_good() {
-        var earlier = city.binding(KEY.bindingName()).get();
-        earlier.getMetadata().setName(KEY.earlierBindingName());
-        earlier.getMetadata().setResourceVersion(null);
-        city.client().resource(earlier).create();
-        Force.delete(city.binding(KEY.bindingName()));
-        try {
-            assertEquals(0, city.run("doctor").code());
-        } finally {
-            Force.delete(city.binding(KEY.earlierBindingName()));
-            city.bind(NAMESPACE);
-        }
-    }
-
-    @Test
     void manifests_that_dont_fit_together_are_told_first() {
         city.client()
                 .resources(CityCluster.class)

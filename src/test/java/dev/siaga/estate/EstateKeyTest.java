@@ -16,7 +16,6 @@ class EstateKeyTest {
 
         assertEquals("siaga-primacy.shop.eu-db", one.bindingName());
         assertEquals("siaga-primacy.shop-eu.db", other.bindingName());
-        assertEquals(one.earlierBindingName(), other.earlierBindingName());
     }
 
     @Test

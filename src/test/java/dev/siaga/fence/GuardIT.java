@@ -350,21 +350,6 @@ class GuardIT {
     }
 
     @Test
-    void aPermitOfAnEarlierVersionIsProtectedAndOneThatIsProtectedNotWrittenAgain() {
-        city.permit(new Permit.Standby(3));
-        Force.dropFinalizers(city.admin().resource(permit()));
-
-        city.permits().protect(city.permits().read(ORDERS));
-
-        Lease lease = permit();
-        assertEquals(List.of(AdmissionManifest.IN_FORCE), lease.getMetadata().getFinalizers());
-        assertEquals(new Permit.Standby(3), Permits.parse(lease));
-        city.permits().protect(city.permits().read(ORDERS));
-        assertEquals(
-                lease.getMetadata().getResourceVersion(), permit().getMetadata().getResourceVersion());
-    }
-
-    @Test
     void whatAllEstatesShareStaysInForceUntilTheLastOfThemIsLetGo() {
         var other = new EstateKey("billing", "billing");
         city.namespace(other.namespace());

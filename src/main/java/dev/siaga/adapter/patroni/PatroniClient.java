@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jboss.logging.Logger;
 
 /**
  * Client of Patroni's members. Every method blocks for at most the configured limits and returns a value in every case. Reads ask a member about
@@ -48,11 +47,6 @@ public class PatroniClient {
 
     public PatroniClient(PatroniSettings settings) {
         this.settings = settings;
-        settings.actionTimeout()
-                .ifPresent(
-                        _ -> Logger.getLogger(PatroniClient.class)
-                                .warn(
-                                        "siaga.patroni.action-timeout has no effect: remove it. Siaga no longer waits for Patroni to finish an action, but polls for its result. siaga.patroni.read-timeout limits each request"));
         this.connections = new Connections(settings.connectTimeout());
         this.exchange = new BoundedExchange(settings.maxAnswer());
     }

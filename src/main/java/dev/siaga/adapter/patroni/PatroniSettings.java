@@ -3,7 +3,6 @@ package dev.siaga.adapter.patroni;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
-import java.util.Optional;
 
 /** How long to wait for a member, and how much of its answer to read. */
 @ConfigMapping(prefix = "siaga.patroni")
@@ -14,9 +13,6 @@ public interface PatroniSettings {
 
     @WithDefault("2S")
     Duration readTimeout();
-
-    /** It has no effect. It is accepted so that an operator starts where somebody has set it. */
-    Optional<Duration> actionTimeout();
 
     /** Largest answer read, in bytes. */
     @WithDefault("1048576")

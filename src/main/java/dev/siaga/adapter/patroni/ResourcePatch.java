@@ -26,13 +26,6 @@ public final class ResourcePatch {
         return patch;
     }
 
-    /** Removes what a promotion by an earlier version has left in the resource of a primary city. */
-    public static ObjectNode withoutStandbyCluster() {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        dynamic(patch).putNull(STANDBY);
-        return patch;
-    }
-
     /** {@code spec.standby} is never taken away: Percona's operator would leave the one that it has handed on before. */
     private static void follow(ObjectNode patch, JsonNode standby) {
         if (standby.isNull()) {
