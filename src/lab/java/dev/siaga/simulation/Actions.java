@@ -19,13 +19,19 @@ public final class Actions {
     /** An action depends on the kind of decision alone, so an instance without values is enough. */
     private static String of(Class<?> kind) {
         Constructor<?> constructor = kind.getConstructors()[0];
-        Object[] defaults = Stream.of(constructor.getParameterTypes())
-                .map(type -> Array.get(Array.newInstance(type, 1), 0))
-                .toArray();
+        Object[] defaults =
+                Stream.of(constructor.getParameterTypes()).map(Actions::empty).toArray();
         try {
             return ((FailoverDecision) constructor.newInstance(defaults)).action();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static Object empty(Class<?> type) {
+        if (type.isArray()) {
+            return Array.newInstance(type.componentType(), 0);
+        }
+        return type == List.class ? List.of() : Array.get(Array.newInstance(type, 1), 0);
     }
 }

@@ -18,12 +18,12 @@ import dev.siaga.rules.failover.model.FailoverDecision.RecordSwitchoverId;
 import dev.siaga.rules.failover.model.FailoverDecision.Release;
 import dev.siaga.rules.failover.model.FailoverDecision.Serve;
 import dev.siaga.rules.failover.model.FailoverDecision.StepDown;
-import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.WaitOrder;
 import dev.siaga.rules.failover.standby.DiscardGate;
 import jakarta.inject.Singleton;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,9 +33,6 @@ import java.util.Optional;
 @Singleton
 class DecisionExecutor {
     private static final String ANOTHER_WROTE = "the permit was written by another replica at the same time";
-
-    /** An engine may try for seconds to reach a dead primary, and a promotion would wait for that. */
-    private static final Duration DISCONNECT_BEFORE_FENCE = Duration.ofSeconds(6);
 
     private final Primacy primacy;
     private final StandingBy standingBy;
@@ -54,8 +51,8 @@ class DecisionExecutor {
     /** @param basis what the quorum had said before the decision was made: another thread may have read on since */
     Optional<String> perform(EstateRuntime estate, QuorumReading basis, FailoverDecision decision) {
         return switch (decision) {
-            case FailoverDecision.Hold h -> whileWaiting(estate, h.reason());
-            case FailoverDecision.AwaitFence a -> disconnectBeforeFence(estate, a.remaining());
+            case FailoverDecision.Hold h -> whileWaiting(estate, h.orders());
+            case FailoverDecision.AwaitFence a -> whileWaiting(estate, a.orders());
             case AcquireEpoch c ->
                 unless(
                         primacy.contend(estate, basis, c.epoch(), c.reason().word()),
@@ -134,17 +131,25 @@ class DecisionExecutor {
         };
     }
 
-    private Optional<String> whileWaiting(EstateRuntime estate, Reason reason) {
-        return switch (reason) {
-            case AWAITING_LOCAL_PRIMARY ->
-                engine.execute(estate, new Order.PublishPrimary())
-                        .or(() -> engine.execute(estate, new Order.ReleaseLeaderLock()));
-            case SWITCHING -> engine.execute(estate, new Order.ConfirmSyncStandbyNames());
-            case FOLLOWING -> {
+    /** An order that is blocked ends the list. */
+    private Optional<String> whileWaiting(EstateRuntime estate, List<WaitOrder> orders) {
+        Optional<String> obstacle = Optional.empty();
+        for (WaitOrder order : orders) {
+            obstacle = obstacle.or(() -> execute(estate, order));
+        }
+        return obstacle;
+    }
+
+    private Optional<String> execute(EstateRuntime estate, WaitOrder order) {
+        return switch (order) {
+            case PUBLISH_PRIMARY -> engine.execute(estate, new Order.PublishPrimary());
+            case RELEASE_LEADER_LOCK -> engine.execute(estate, new Order.ReleaseLeaderLock());
+            case CONFIRM_SYNC_STANDBYS -> engine.execute(estate, new Order.ConfirmSyncStandbyNames());
+            case DISCONNECT -> engine.execute(estate, new Order.Disconnect());
+            case REPORT_LOSS -> {
                 loss.afterwards(estate);
                 yield Optional.empty();
             }
-            default -> Optional.empty();
         };
     }
 
@@ -273,17 +278,6 @@ class DecisionExecutor {
 
     private static Optional<String> unless(boolean done, String otherwise) {
         return done ? Optional.empty() : Optional.of(otherwise);
-    }
-
-    private Optional<String> disconnectBeforeFence(EstateRuntime estate, Duration remaining) {
-        Observation seen = estate.evidence();
-        boolean due = remaining.compareTo(DISCONNECT_BEFORE_FENCE) < 0
-                && !estate.estate().paused()
-                && !estate.estate().dryRun()
-                && seen.standsBy()
-                && !seen.receivesNothing()
-                && seen.streaming().filter(streams -> !streams).isPresent();
-        return due ? engine.execute(estate, new Order.Disconnect()) : Optional.empty();
     }
 
     /**

@@ -21,6 +21,7 @@ import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.WaitOrder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.net.URI;
@@ -62,7 +63,10 @@ class NewPrimaryTest {
     }
 
     private void waits() {
-        acts().perform(jakarta, jakarta.reading(), new Hold(Reason.AWAITING_LOCAL_PRIMARY, "no running primary yet"));
+        acts().perform(
+                        jakarta,
+                        jakarta.reading(),
+                        new Hold(Reason.AWAITING_LOCAL_PRIMARY, "no running primary yet", WaitOrder.PUBLISH_PRIMARY));
     }
 
     private void seen(Member.Role role) {

@@ -59,14 +59,14 @@ public final class FailoverDecider {
                 .or(() -> RpoLimit.decide(s).map(decision -> new RuleResult(state, "limit-loss", decision)))
                 .orElseGet(() -> rules(s, state).apply(state))
                 // First, because the old primary must show its WAL before its city follows or is cloned.
-                .filtered(decision -> FencedPrimary.insteadOf(s, decision))
+                .filtered("restart-fenced-primary", decision -> FencedPrimary.insteadOf(s, decision))
                 // No city replicates from a primary that hasn't shown the estate's database.
-                .filtered(decision -> UpstreamDown.unlessRisked(s, decision))
+                .filtered("wait-for-estate-database", decision -> UpstreamDown.unlessRisked(s, decision))
                 // Before the gate, so that a dry run makes no copies and asks for no approval.
-                .filtered(decision -> PauseAndDryRunFilter.hold(s, decision))
-                .filtered(decision -> DiscardGate.apply(s, decision))
+                .filtered("pause-or-dry-run", decision -> PauseAndDryRunFilter.hold(s, decision))
+                .filtered("approve-data-deletion", decision -> DiscardGate.apply(s, decision))
                 // Last, because it replaces waits: also those that the two filters before it have made.
-                .filtered(decision -> UpstreamDown.insteadOf(s, decision));
+                .filtered("disconnect-from-lost-primary", decision -> UpstreamDown.insteadOf(s, decision));
     }
 
     public static Rules rules(Snapshot s, CityState state) {
@@ -89,7 +89,7 @@ public final class FailoverDecider {
                 only("sync-failover", () -> SyncFailover.decide(s, q, last).orElseThrow());
             case CityState.AwaitingFence(var q, var last) ->
                 first("wait-for-confirmation", () -> BrokenFence.awaitConfirmation(s, q, last))
-                        .otherwise("wait-for-fence", () -> Fence.await(last, q));
+                        .otherwise("wait-for-fence", () -> Fence.await(s, last, q));
             case CityState.Electing(var q, var last) -> electing(s, q, last);
             case CityState.Detached(var q, var h) -> detached(s, q, h);
             case CityState.Rejoining(var q, var h) -> rejoining(s, q, h);

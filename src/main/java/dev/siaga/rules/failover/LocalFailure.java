@@ -13,6 +13,7 @@ import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.model.UnreachableMembers;
+import dev.siaga.rules.failover.model.WaitOrder;
 import dev.siaga.rules.words.Longer;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,9 @@ final class LocalFailure {
                 withoutPrimary(
                         s,
                         "%d s; the primary role is released after %d s%s if another city can take it"
-                                .formatted(downtime(s).toSeconds(), limit(s, q).toSeconds(), longer))));
+                                .formatted(downtime(s).toSeconds(), limit(s, q).toSeconds(), longer)),
+                WaitOrder.PUBLISH_PRIMARY,
+                WaitOrder.RELEASE_LEADER_LOCK));
     }
 
     static FailoverDecision stepDown(Snapshot s, Reachable q, Holder h) {

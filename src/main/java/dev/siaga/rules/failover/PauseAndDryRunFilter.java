@@ -3,6 +3,7 @@ package dev.siaga.rules.failover;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.FailoverDecision.AcquireEpoch;
+import dev.siaga.rules.failover.model.FailoverDecision.AwaitFence;
 import dev.siaga.rules.failover.model.FailoverDecision.CloseWrites;
 import dev.siaga.rules.failover.model.FailoverDecision.Demote;
 import dev.siaga.rules.failover.model.FailoverDecision.Hold;
@@ -11,6 +12,8 @@ import dev.siaga.rules.failover.model.FailoverDecision.StepDown;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.WaitOrder;
+import java.util.List;
 
 /**
  * What a human has forbidden. A paused policy moves the primary nowhere; a dry run changes nothing at all. Either way what would have been
@@ -34,7 +37,20 @@ final class PauseAndDryRunFilter {
         if (s.estate().paused() && moves(s, decision)) {
             return new Hold(Reason.PAUSED, "paused; would have: " + named(decision));
         }
-        return decision;
+        return switch (decision) {
+            case Hold wait -> new Hold(wait.reason(), wait.message(), allowed(s, wait.orders()));
+            case AwaitFence wait ->
+                new AwaitFence(wait.remaining(), wait.reason(), wait.message(), allowed(s, wait.orders()));
+            default -> decision;
+        };
+    }
+
+    /** Only a failover needs a standby to disconnect, so a pause forbids that too. */
+    private static List<WaitOrder> allowed(Snapshot s, List<WaitOrder> orders) {
+        return orders.stream()
+                .filter(order -> !(s.estate().dryRun() && order.changesDatabase()))
+                .filter(order -> !(s.estate().paused() && order == WaitOrder.DISCONNECT))
+                .toList();
     }
 
     /**
@@ -78,7 +94,7 @@ final class PauseAndDryRunFilter {
         return !fences
                 && !(decision instanceof Hold)
                 && !(decision instanceof Serve)
-                && !(decision instanceof FailoverDecision.AwaitFence);
+                && !(decision instanceof AwaitFence);
     }
 
     private static String named(FailoverDecision decision) {

@@ -10,6 +10,7 @@ import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Timing;
+import dev.siaga.rules.failover.model.WaitOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class Fence {
      * does not is most likely dead, and its members with it.
      */
     public static final Duration POD_DELETION = Duration.ofSeconds(15);
+
+    /** An engine may try for seconds to reach a dead primary, and a promotion would wait for that. */
+    private static final Duration DISCONNECT_BEFORE = Duration.ofSeconds(6);
 
     private Fence() {}
 
@@ -70,13 +74,19 @@ public final class Fence {
                 "the permit has expired and no member accepts writes: releasing the primary role");
     }
 
-    public static FailoverDecision await(EpochRecord last, Quorum.Reachable q) {
+    public static FailoverDecision await(Snapshot s, EpochRecord last, Quorum.Reachable q) {
         Duration remaining = remaining(last, q);
+        Observation seen = s.observation();
+        boolean disconnects = remaining.compareTo(DISCONNECT_BEFORE) < 0
+                && seen.standsBy()
+                && !seen.receivesNothing()
+                && seen.streaming().filter(streams -> !streams).isPresent();
         return new FailoverDecision.AwaitFence(
                 remaining,
                 Reason.AWAITING_FENCE,
                 "%s lost epoch %d: it has certainly stopped accepting writes in %.1f s"
-                        .formatted(last.city(), last.epoch(), remaining.toMillis() / 1000.0));
+                        .formatted(last.city(), last.epoch(), remaining.toMillis() / 1000.0),
+                disconnects ? List.of(WaitOrder.DISCONNECT) : List.of());
     }
 
     /** True when this city accepts no writes under its permit's epoch, and can't again. */

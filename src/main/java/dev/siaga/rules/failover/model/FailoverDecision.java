@@ -49,11 +49,24 @@ public sealed interface FailoverDecision {
         };
     }
 
-    /** Nothing is done, for a named reason. */
-    record Hold(Reason reason, String message) implements FailoverDecision {}
+    /** Wait, for a named reason. Only the orders are carried out meanwhile. */
+    record Hold(Reason reason, String message, List<WaitOrder> orders) implements FailoverDecision {
+        public Hold {
+            orders = List.copyOf(orders);
+        }
+
+        public Hold(Reason reason, String message, WaitOrder... orders) {
+            this(reason, message, List.of(orders));
+        }
+    }
 
     /** Wait until the last holder has certainly stopped accepting writes. */
-    record AwaitFence(Duration remaining, Reason reason, String message) implements FailoverDecision {}
+    record AwaitFence(Duration remaining, Reason reason, String message, List<WaitOrder> orders)
+            implements FailoverDecision {
+        public AwaitFence {
+            orders = List.copyOf(orders);
+        }
+    }
 
     /** Try to win this epoch: one transaction at the quorum. */
     record AcquireEpoch(long epoch, Reason reason, String message) implements FailoverDecision {}

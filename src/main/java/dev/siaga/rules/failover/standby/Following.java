@@ -13,6 +13,7 @@ import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.failover.model.UnreachableMembers;
+import dev.siaga.rules.failover.model.WaitOrder;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -76,7 +77,8 @@ public final class Following {
     }
 
     public static FailoverDecision replicate(Holder h) {
-        return new Hold(Reason.FOLLOWING, "standby of " + h.city() + ", which holds epoch " + h.epoch());
+        return new Hold(
+                Reason.FOLLOWING, "standby of " + h.city() + ", which holds epoch " + h.epoch(), WaitOrder.REPORT_LOSS);
     }
 
     /**

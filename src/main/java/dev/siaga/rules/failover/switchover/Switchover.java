@@ -20,6 +20,7 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.WaitOrder;
 import dev.siaga.rules.failover.sync.SyncStandbySelection;
 import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SiagaLevel;
@@ -145,7 +146,9 @@ public final class Switchover {
                             "switchover %s: waiting until this city's primary runs again".formatted(move.id()));
         }
         Hold waits = new Hold(
-                Reason.SWITCHING, "switchover %s: waiting until every member is in recovery".formatted(move.id()));
+                Reason.SWITCHING,
+                "switchover %s: waiting until every member is in recovery".formatted(move.id()),
+                WaitOrder.CONFIRM_SYNC_STANDBYS);
         if (!turned(s, record)) {
             return seen.certainlyReadOnly() && s.complete()
                     ? goesOn(record, move, "nobody has seen the primary stop after its demotion was ordered")

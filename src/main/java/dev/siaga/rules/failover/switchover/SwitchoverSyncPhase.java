@@ -12,6 +12,7 @@ import dev.siaga.rules.failover.model.Quorum.Reachable;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.WaitOrder;
 import dev.siaga.rules.failover.sync.SyncReplicationStatus;
 import dev.siaga.rules.failover.sync.SyncStandbySelection;
 import dev.siaga.rules.words.City;
@@ -43,7 +44,8 @@ final class SwitchoverSyncPhase {
             // It has begun a moment ago: one look that shows less mustn't cost the move seconds without writes.
             return passing.filter(_ ->
                             awaited.names().isPresent() && s.streams().named().compareTo(timeout(s)) < 0)
-                    .map(why -> new Hold(Reason.SWITCHING, "waiting a moment: " + why));
+                    .map(why ->
+                            new Hold(Reason.SWITCHING, "waiting a moment: " + why, WaitOrder.CONFIRM_SYNC_STANDBYS));
         }
         String names = SyncStandbySelection.names(
                 needed(s),
@@ -136,7 +138,9 @@ final class SwitchoverSyncPhase {
             return s.streams().named().compareTo(most) >= 0
                     ? Optional.empty()
                     : Optional.of(new Hold(
-                            Reason.SWITCHING, "waiting until " + to + " has each write that was acknowledged"));
+                            Reason.SWITCHING,
+                            "waiting until " + to + " has each write that was acknowledged",
+                            WaitOrder.CONFIRM_SYNC_STANDBYS));
         }
         SyncStandbySet next = record.syncStandbys().with(to, Set.of(successor));
         for (City city : s.otherCities().filter(city -> !chosen.contains(city)).toList()) {
