@@ -131,6 +131,7 @@ public final class QuorumSight {
                 return false;
             }
             rebuilt(said);
+            backInTouch = revision.number();
         } else if (readingRevision.isEmpty() && anotherThanRemembered(revision)) {
             rebuilt(said);
         }

@@ -41,6 +41,8 @@ class CloudNativePgHistoriesTest {
             # the old primary starts in recovery, and sends its fork to a city that still follows it
             7522,  ALONE
             18431, WAIT_OR_DEGRADE
+            # the quorum is restored to before the adoption, and its heartbeats know of no epoch
+            5000,  ALONE
             """)
     void a_history_that_needs_a_rule_of_its_own_holds(long seed, Estate.Commits commits) {
         assertHolds(seed, 3, commits);

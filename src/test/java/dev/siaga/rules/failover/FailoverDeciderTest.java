@@ -735,6 +735,11 @@ class FailoverDeciderTest {
                         FailoverDecision.Hold.class,
                         Reason.QUORUM_WIPED),
                 arguments(
+                        "the quorum was restored to before the adoption: its old heartbeats don't tell of later epochs",
+                        in(JAKARTA).wiped().catchingUp(),
+                        FailoverDecision.Hold.class,
+                        Reason.QUORUM_WIPED),
+                arguments(
                         "the quorum's data is lost: nobody else is promoted",
                         in(BANDUNG).wiped(),
                         FailoverDecision.Hold.class,

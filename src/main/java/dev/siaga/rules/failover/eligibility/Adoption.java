@@ -37,6 +37,12 @@ public final class Adoption {
                     "the quorum lost data: waiting for %s, which may have held a later epoch than %d"
                             .formatted(missing, highest));
         }
+        // A backup from before the adoption has no epoch, but it has heartbeats that know of none.
+        if (q.view() == Quorum.View.CATCHING_UP) {
+            return new Hold(
+                    Reason.QUORUM_WIPED,
+                    "the quorum lost data: waiting for a new heartbeat from every city, because one may have a later epoch");
+        }
         if (s.highestEpoch() != highest
                 || s.lastHolder().filter(s.self()::equals).isEmpty()) {
             return new Hold(
