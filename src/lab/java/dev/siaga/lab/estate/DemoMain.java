@@ -34,6 +34,9 @@ public final class DemoMain {
     /** Percona's operator adds a pgBackRest repository to each city. CloudNativePG has a JVM for the agent in each instance. */
     private static final long MEMORY_MEBIBYTES_WITH_SIDECARS = 8 * 1024;
 
+    /** CloudNativePG restarts each new primary once. */
+    private static final Duration RESTART = Duration.ofSeconds(10);
+
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private final RunningEstate running;
@@ -151,6 +154,7 @@ public final class DemoMain {
         long allowed = Set.of("percona", "cloudnativepg").contains(maker.name())
                 ? MEMORY_MEBIBYTES_WITH_SIDECARS
                 : MEMORY_MEBIBYTES;
+        boolean restarts = maker.name().equals("cloudnativepg");
         var verdict = new Verdict("power-cut");
         if (maker != Maker.MANIFESTS) {
             verdict.tell("who made the databases", "maker", maker.name());
@@ -176,8 +180,8 @@ public final class DemoMain {
                         UNPLANNED_OUTAGE,
                         "unplanned_outage_s",
                         unplanned.isZero() ? "0" : seconds(unplanned),
-                        "never",
-                        unplanned.isZero())
+                        restarts ? "only its restart of the new primary, at most " + RESTART.toSeconds() : "never",
+                        unplanned.compareTo(restarts ? RESTART : Duration.ZERO) <= 0)
                 .tell("rows acknowledged", "acknowledged", ledger.acknowledged())
                 .expect(
                         "acknowledged rows lost",
