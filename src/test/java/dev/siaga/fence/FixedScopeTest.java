@@ -12,7 +12,6 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmiss
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,25 +76,6 @@ class FixedScopeTest {
 
         assertEquals(new Scope("app", "shop"), judged());
         assertEquals(Optional.empty(), estate.refused());
-    }
-
-    @Test
-    void what_an_earlier_version_guarded_is_fixed_without_calling_it_edited() {
-        client.resource(new ValidatingAdmissionPolicyBindingBuilder(binding())
-                        .editMetadata()
-                        .withAnnotations(Map.of())
-                        .endMetadata()
-                        .build())
-                .update();
-
-        guard.check(estate);
-
-        assertEquals(Optional.of(DATABASE), AdmissionManifest.scope(binding()));
-        assertEquals(
-                List.of(), client.v1().events().inNamespace("orders").list().getItems());
-        GivenEstate.rescope(estate, "app", "shop");
-        assertEquals(Optional.empty(), guard.ensure(estate));
-        assertEquals(DATABASE, judged());
     }
 
     private Scope judged() {

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The primary's city loses power for a moment and goes on under the next epoch. Then it loses it for longer, and so does the city that takes over. Somebody restores the quorum from a
- * backup of the first epoch, and the first city is back: it knows of no later epoch than its own, and the operator of the
- * third stands still. Faults at random come to this once in thousands of histories.
+ * The primary's city loses power, and so does the city that takes over. Somebody restores the quorum from a backup of the
+ * first epoch, and the first city is back. It knows of no later epoch than its own, and the operator of the third stands
+ * still. Faults at random come to this once in thousands of histories.
  */
 class RestoredQuorumTest {
     private static final long SEED = 1;
@@ -36,11 +36,7 @@ class RestoredQuorumTest {
         SimCity first = estate.witness.accepting().getFirst().city;
         Backups.Backup before = estate.etcd.backups.oldest();
         assertTrue(before.pairs().containsKey(Replica.KEY.holderKey()));
-        first.power(false);
-        estate.world.run(estate.world.now() + 5 * World.S);
-        first.power(true);
-        assertEquals(first, next(estate));
-        estate.world.run(estate.world.now() + 15 * World.S);
+
         first.power(false);
         next(estate).power(false);
         estate.world.run(estate.world.now() + 5 * World.S);

@@ -57,7 +57,7 @@ class UnfencedTest {
 
     @Test
     void a_city_that_was_promoted_by_hand_is_adopted_and_the_last_holders_clone_is_not_promoted() {
-        assertEquals("Contend Adopted", decided(promotedByHand(BANDUNG)));
+        assertEquals("Contend Adopted", decided(promotedByHand(BANDUNG).observation(Given.primary())));
         assertEquals("Hold Yielding", decided(promotedByHand(JAKARTA)));
     }
 
