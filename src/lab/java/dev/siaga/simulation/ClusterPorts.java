@@ -13,7 +13,7 @@ import dev.siaga.cloudnativepg.ClusterPoller;
 import dev.siaga.cloudnativepg.Clusters;
 import dev.siaga.cloudnativepg.Instances;
 import dev.siaga.engine.Engine;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Estate;
@@ -222,7 +222,7 @@ final class ClusterPorts {
         }
 
         @Override
-        public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean make) {
+        public Storage.Inspection inspect(EstateState estate, Discard discard, boolean make) {
             return city.kube.operators(() -> city.storage.inspect(discard, make));
         }
 

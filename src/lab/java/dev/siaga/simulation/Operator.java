@@ -1,6 +1,6 @@
 package dev.siaga.simulation;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.Shard;
 import dev.siaga.primacy.Replica;
@@ -55,7 +55,7 @@ final class Operator {
         start();
     }
 
-    EstateRuntime runtime() {
+    EstateState runtime() {
         return replica.runtime();
     }
 
@@ -92,7 +92,7 @@ final class Operator {
                 mutant.recalls(Optional.ofNullable(city.kube.statusQuorum)));
         process.every(LOOK, () -> !looked || replica.lookDue(), this::look);
         process.every(READ, replica::read);
-        process.spawn(() -> process.repeat(LOOK, runtime().sight()::wantsGlimpse, replica::glimpse));
+        process.spawn(() -> process.repeat(LOOK, runtime().quorum()::wantsGlimpse, replica::glimpse));
         if (estate.scenario.commits().synchronous()) {
             process.every(LOOK, replica::measure);
         }
@@ -176,9 +176,9 @@ final class Operator {
     }
 
     private long reconcile() {
-        EstateRuntime runtime = runtime();
+        EstateState runtime = runtime();
         replica.configure(estate.policyIn(city));
-        if (runtime.looks().awaitsAnother()) {
+        if (runtime.members().awaitsAnother()) {
             replica.refresh();
         }
         Optional<Step> first = step();
@@ -194,8 +194,8 @@ final class Operator {
             replica.refresh();
             step = step().orElse(step);
         }
-        runtime.looks().decided(step.decision(), step.seen().succeeds());
-        runtime.looks().awaitAnother(step.awaitsAnother());
+        runtime.members().decided(step.decision(), step.seen().succeeds());
+        runtime.members().awaitAnother(step.awaitsAnother());
         report(step);
         if (step.decision() instanceof FailoverDecision.AwaitFence await
                 && await.remaining().toNanos() < AGAIN) {
@@ -208,7 +208,7 @@ final class Operator {
         QuorumReading basis = runtime().reading();
         Snapshot seen = mutant.sees(city.leftBehind.shownIn(runtime().snapshot(process.now()), estate.world.now()));
         FailoverDecision decision = mutant.decides(seen, FailoverDecider.decide(seen));
-        if (runtime().looks().awaitsCloseLook(decision.settled())) {
+        if (runtime().members().awaitsCloseLook(decision.settled())) {
             return Optional.empty();
         }
         if (heldUp && !(decision instanceof FailoverDecision.Hold)) {

@@ -23,7 +23,7 @@ class EvidenceFresh implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         List<String> stale = estates.all().stream()
-                .filter(estate -> !(estate.evidence() instanceof Observation.Observed seen)
+                .filter(estate -> !(estate.observation() instanceof Observation.Observed seen)
                         || Duration.between(seen.at(), Instant.now()).compareTo(FRESH) > 0)
                 .map(estate -> estate.key().toString())
                 .toList();

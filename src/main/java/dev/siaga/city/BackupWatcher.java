@@ -2,7 +2,7 @@ package dev.siaga.city;
 
 import dev.siaga.api.v1alpha1.CityBackups;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.DurationText;
 import dev.siaga.operator.Refusal;
 import dev.siaga.rules.watch.Backups;
@@ -30,14 +30,14 @@ class BackupWatcher implements Watcher {
     }
 
     @Override
-    public void look(EstateRuntime estate, CityClusterSpec city) {
+    public void look(EstateState estate, CityClusterSpec city) {
         String namespace = estate.key().namespace();
         Instant now = Instant.now();
         Optional<CityBackups> wanted = Optional.ofNullable(city.backups());
         Optional<Seen> full = wanted.map(backups -> full(namespace, backups, now));
         Optional<Seen> wal = wanted.map(CityBackups::wal).map(archive -> wal(namespace, archive, now));
-        estate.affairs().backedUp(full.map(seen -> Backups.both(seen.finding(), wal.map(Seen::finding))));
-        estate.affairs().storage().recoveryWindow(full.flatMap(backup -> wal.flatMap(backup::with)));
+        estate.health().backedUp(full.map(seen -> Backups.both(seen.finding(), wal.map(Seen::finding))));
+        estate.health().storage().recoveryWindow(full.flatMap(backup -> wal.flatMap(backup::with)));
     }
 
     /** @param last empty if it isn't known, or makes no sense */

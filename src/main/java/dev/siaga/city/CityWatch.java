@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.WorkQueue;
@@ -58,21 +58,21 @@ public class CityWatch {
 
         known.removeIf(key -> estates.find(key).isEmpty());
         turn = (turn + 1) % TURNS;
-        for (EstateRuntime estate : estates.all()) {
+        for (EstateState estate : estates.all()) {
             if (known.add(estate.key()) || Math.floorMod(estate.key().hashCode(), TURNS) == turn) {
                 look(estate);
             }
         }
     }
 
-    private void look(EstateRuntime estate) {
+    private void look(EstateState estate) {
         estates.ownCluster(estate.key())
                 .map(CityCluster::getSpec)
                 .ifPresent(city -> watchers.forEach(watcher -> WorkQueue.SHARED.submitIfIdle(
                         WorkQueue.Priority.BACKGROUND, watcher, estate.key(), () -> look(watcher, estate, city))));
     }
 
-    private void look(Watcher watcher, EstateRuntime estate, CityClusterSpec city) {
+    private void look(Watcher watcher, EstateState estate, CityClusterSpec city) {
         EstateKey key = estate.key();
         refusals.guard(
                 new Refusals.Whose("CityCluster", key.namespace(), estate.self().name()),

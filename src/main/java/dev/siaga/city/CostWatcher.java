@@ -5,8 +5,8 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityCosts;
 import dev.siaga.api.v1alpha1.CityService;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.rules.watch.Costs;
 import dev.siaga.rules.watch.DayCosts;
 import dev.siaga.rules.watch.Measured;
@@ -36,7 +36,7 @@ class CostWatcher implements Watcher {
     private final CityValues values;
     private final EstatePods pods;
     private final PricedNodes priced;
-    private final Remembered<AtomicReference<Known>> known = new Remembered<>(_ -> new AtomicReference<>());
+    private final PerEstate<AtomicReference<Known>> known = new PerEstate<>(_ -> new AtomicReference<>());
 
     CostWatcher(CityValues values, EstatePods pods, PricedNodes priced) {
         this.values = values;
@@ -45,11 +45,11 @@ class CostWatcher implements Watcher {
     }
 
     @Override
-    public void look(EstateRuntime estate, CityClusterSpec city) {
+    public void look(EstateState estate, CityClusterSpec city) {
         CityCosts wanted = city.costs();
         if (wanted == null) {
             known.of(estate).set(null);
-            estate.affairs().costing(Optional.empty());
+            estate.health().costing(Optional.empty());
             return;
         }
         Instant now = Instant.now();
@@ -64,7 +64,7 @@ class CostWatcher implements Watcher {
                         ? priced.costs(wanted, parts)
                         : measured(estate.key(), wanted, parts, now))
                 .orElseGet(() -> Costs.unknown("its Pods aren't known yet"));
-        estate.affairs().costing(Optional.of(costs));
+        estate.health().costing(Optional.of(costs));
         if (costs.day().isPresent()) {
             known.of(estate).set(new Known(wanted, now));
         }
@@ -73,7 +73,7 @@ class CostWatcher implements Watcher {
     /** The Pods that run of the database, and of each service. */
     record Parts(List<Pod> database, Map<String, List<Pod>> services) {}
 
-    private Optional<Parts> parts(EstateRuntime estate, CityClusterSpec city) {
+    private Optional<Parts> parts(EstateState estate, CityClusterSpec city) {
         return pods.of(PodSelection.members(estate.local())).map(members -> {
             Map<String, List<Pod>> services = new TreeMap<>();
             Optional.ofNullable(city.services())

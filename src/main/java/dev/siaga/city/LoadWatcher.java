@@ -3,8 +3,8 @@ package dev.siaga.city;
 import dev.siaga.api.v1alpha1.CityCapacity;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.CapacityMapping;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.DurationText;
 import dev.siaga.rules.traffic.Quantiles;
 import dev.siaga.rules.watch.Capacity;
@@ -36,46 +36,46 @@ class LoadWatcher implements Watcher {
     }
 
     private final CityValues values;
-    private final Remembered<AtomicReference<Usual>> usual = new Remembered<>(_ -> new AtomicReference<>());
+    private final PerEstate<AtomicReference<Usual>> usual = new PerEstate<>(_ -> new AtomicReference<>());
 
     LoadWatcher(CityValues values) {
         this.values = values;
     }
 
     @Override
-    public void look(EstateRuntime estate, CityClusterSpec city) {
+    public void look(EstateState estate, CityClusterSpec city) {
         CityCapacity wanted = city.capacity();
         if (wanted == null) {
-            estate.affairs().loaded(OptionalDouble.empty(), OptionalDouble.empty());
-            estate.affairs().answered(Quantiles.UNKNOWN);
-            estate.affairs().judged(Optional.empty(), Optional.empty());
+            estate.health().loaded(OptionalDouble.empty(), OptionalDouble.empty());
+            estate.health().answered(Quantiles.UNKNOWN);
+            estate.health().judged(Optional.empty(), Optional.empty());
             return;
         }
         Instant now = Instant.now();
-        Capacity capacity = CapacityMapping.of(wanted, estate.affairs().traffic());
+        Capacity capacity = CapacityMapping.of(wanted, estate.health().traffic());
         Measured requests = ask(estate, wanted, wanted.query(), now).atLeastZero();
         Optional<Measured> p95 = Optional.ofNullable(wanted.p95Query())
                 .map(query -> ask(estate, wanted, query, now).atLeastZero());
         Optional<Finding> latency = p95.map(answered -> new Latency(
                         DurationText.parse("spec.capacity.latencyBound", wanted.latencyBound()), wanted.spikePercent())
                 .judge(answered, requests, usual(estate, wanted, now)));
-        estate.affairs().loaded(requests.known(), capacity.spare(requests));
-        estate.affairs()
+        estate.health().loaded(requests.known(), capacity.spare(requests));
+        estate.health()
                 .answered(new Quantiles(
                         shown(estate, wanted, wanted.p50Query(), now),
                         p95.map(Measured::known).orElse(OptionalDouble.empty()),
                         shown(estate, wanted, wanted.p99Query(), now)));
-        estate.affairs().judged(Optional.of(capacity.judge(requests)), latency);
+        estate.health().judged(Optional.of(capacity.judge(requests)), latency);
     }
 
-    private OptionalDouble shown(EstateRuntime estate, CityCapacity wanted, String query, Instant now) {
+    private OptionalDouble shown(EstateState estate, CityCapacity wanted, String query, Instant now) {
         return query == null
                 ? OptionalDouble.empty()
                 : ask(estate, wanted, query, now).atLeastZero().known();
     }
 
     /** What isn't known is asked again by the next look. */
-    private Measured usual(EstateRuntime estate, CityCapacity wanted, Instant now) {
+    private Measured usual(EstateState estate, CityCapacity wanted, Instant now) {
         String query =
                 Optional.ofNullable(wanted.usualQuery()).orElseGet(() -> AVERAGE_OF_A_DAY.formatted(wanted.query()));
         Usual known = usual.of(estate).get();
@@ -86,7 +86,7 @@ class LoadWatcher implements Watcher {
         return known.level();
     }
 
-    private Measured ask(EstateRuntime estate, CityCapacity wanted, String query, Instant now) {
+    private Measured ask(EstateState estate, CityCapacity wanted, String query, Instant now) {
         return values.of(estate.key().namespace(), wanted.prometheus(), query, now);
     }
 }

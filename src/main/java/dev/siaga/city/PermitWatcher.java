@@ -2,7 +2,7 @@ package dev.siaga.city;
 
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Refusal;
 import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -36,9 +36,9 @@ class PermitWatcher implements Watcher {
     }
 
     @Override
-    public void look(EstateRuntime estate, CityClusterSpec city) {
+    public void look(EstateState estate, CityClusterSpec city) {
         if (renewedLately(estate)) {
-            estate.affairs().permitted(Optional.empty());
+            estate.health().permitted(Optional.empty());
             return;
         }
         EstateKey key = estate.key();
@@ -50,10 +50,10 @@ class PermitWatcher implements Watcher {
             } else {
                 client.resource(found).dryRun(true).update();
             }
-            estate.affairs().permitted(Optional.empty());
+            estate.health().permitted(Optional.empty());
         } catch (KubernetesClientException e) {
             if (REFUSALS.contains(e.getCode())) {
-                estate.affairs()
+                estate.health()
                         .permitted(Optional.of(
                                 "the API server refuses this city's permit, the Lease %s; let Siaga write it: %s"
                                         .formatted(key.permitName(), Refusal.words(e))));
@@ -61,7 +61,7 @@ class PermitWatcher implements Watcher {
         }
     }
 
-    private static boolean renewedLately(EstateRuntime estate) {
+    private static boolean renewedLately(EstateState estate) {
         return estate.permit() instanceof Permit.Primary permit
                 && permit.renewedAt(estate.estate().timing())
                         .plus(LATELY)

@@ -4,7 +4,7 @@ import dev.siaga.adapter.postgres.PostgresProbe;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityReporting;
 import dev.siaga.engine.Engine;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.watch.Finding;
@@ -31,21 +31,21 @@ class ReportingWatcher implements Watcher {
     }
 
     @Override
-    public void look(EstateRuntime estate, CityClusterSpec city) {
-        estate.affairs()
+    public void look(EstateState estate, CityClusterSpec city) {
+        estate.health()
                 .reporting(Optional.ofNullable(city.reporting())
                         .map(wanted -> wanted.server() == null
                                 ? ofMembers(estate, wanted.memberLabels())
                                 : ofServer(wanted.server())));
     }
 
-    private Finding ofMembers(EstateRuntime estate, Map<String, String> labels) {
+    private Finding ofMembers(EstateState estate, Map<String, String> labels) {
         return engine.pods(estate.local())
                 .map(pods -> pods.stream()
                         .filter(pod -> carries(pod, labels))
                         .map(pod -> pod.getMetadata().getName())
                         .collect(Collectors.toSet()))
-                .map(names -> judge(names, estate.evidence()))
+                .map(names -> judge(names, estate.observation()))
                 .orElseGet(() -> Reporting.unknown("the members of this city: their Pods were not listed yet"));
     }
 

@@ -2,7 +2,7 @@ package dev.siaga.city;
 
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.EstateRights;
 import dev.siaga.operator.KeptRights;
 import dev.siaga.operator.Refusal;
@@ -28,7 +28,7 @@ class RightsWatcher implements Watcher {
     private final KeptRights kept;
     private final Refusals refusals;
     /** A policy that is applied again has a new runtime, and its rights are kept anew. */
-    private final Map<EstateRuntime, Long> soundSince = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<EstateState, Long> soundSince = Collections.synchronizedMap(new WeakHashMap<>());
 
     RightsWatcher(EstateRights rights, KeptRights kept, Refusals refusals) {
         this.rights = rights;
@@ -37,7 +37,7 @@ class RightsWatcher implements Watcher {
     }
 
     @Override
-    public void look(EstateRuntime estate, CityClusterSpec city) {
+    public void look(EstateState estate, CityClusterSpec city) {
         EstateKey key = estate.key();
         Long sound = soundSince.get(estate);
         if (sound != null && System.nanoTime() - sound < AGAIN.toNanos()) {

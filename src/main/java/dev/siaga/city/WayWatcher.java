@@ -1,7 +1,7 @@
 package dev.siaga.city;
 
 import dev.siaga.adapter.postgres.PostgresProbe;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Lead;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.words.City;
@@ -68,10 +68,10 @@ public class WayWatcher {
     }
 
     /** Begins the questions that are due, and waits for none. */
-    public void look(EstateRuntime estate) {
+    public void look(EstateState estate) {
         estate.estate().upstreams().forEach((city, address) -> {
             if (!city.equals(estate.self()) && !estate.stopped()) {
-                estate.ways().leadsTo(city, address);
+                estate.peers().leadsTo(city, address);
                 if (due(estate, city) && beingAsked.add(address)) {
                     threads.execute(() -> ask(estate, city, address));
                 }
@@ -79,19 +79,19 @@ public class WayWatcher {
         });
     }
 
-    private static boolean due(EstateRuntime estate, City city) {
-        return estate.ways().due(city, estate.clock().nanoTime(), every(estate, city));
+    private static boolean due(EstateState estate, City city) {
+        return estate.peers().due(city, estate.clock().nanoTime(), every(estate, city));
     }
 
-    private static Duration every(EstateRuntime estate, City city) {
+    private static Duration every(EstateState estate, City city) {
         if (!estate.estate().commits().synchronous()) {
             return FOR_PEOPLE;
         }
-        boolean inDoubt = !estate.ways().there(city) || silent(estate);
+        boolean inDoubt = !estate.peers().there(city) || silent(estate);
         return holds(estate, city) && inDoubt ? IN_DOUBT : USUALLY;
     }
 
-    private static boolean holds(EstateRuntime estate, City city) {
+    private static boolean holds(EstateState estate, City city) {
         return estate.reading()
                 .epoch()
                 .filter(epoch -> epoch.city().equals(city))
@@ -99,14 +99,14 @@ public class WayWatcher {
     }
 
     /** Whether the city that holds primacy hasn't renewed it when it should have. */
-    private static boolean silent(EstateRuntime estate) {
+    private static boolean silent(EstateState estate) {
         Duration renewals =
                 estate.estate().timing().renewEvery().multipliedBy(3).dividedBy(2);
-        return estate.sight().holderSilentFor().compareTo(renewals) >= 0;
+        return estate.quorum().holderSilentFor().compareTo(renewals) >= 0;
     }
 
-    private static Duration patience(EstateRuntime estate, City city) {
-        Duration usual = estate.ways()
+    private static Duration patience(EstateState estate, City city) {
+        Duration usual = estate.peers()
                 .roundTrip(city)
                 .map(way -> way.multipliedBy(ROUND_TRIPS))
                 .filter(_ -> estate.estate().commits().synchronous())
@@ -114,7 +114,7 @@ public class WayWatcher {
         return usual.compareTo(LEAST_PATIENCE) < 0 ? LEAST_PATIENCE : usual.compareTo(PATIENCE) > 0 ? PATIENCE : usual;
     }
 
-    private void ask(EstateRuntime estate, City city, Estate.Upstream address) {
+    private void ask(EstateState estate, City city, Estate.Upstream address) {
         try {
             long askedAt = estate.clock().nanoTime();
             Duration timeout = patience(estate, city);
@@ -124,10 +124,10 @@ public class WayWatcher {
                 return; // the database may have answered, so the next turn asks again
             }
             if (address.equals(estate.estate().upstreams().get(city))) {
-                estate.ways().told(city, askedAt, roundTrip);
+                estate.peers().told(city, askedAt, roundTrip);
                 boolean gone = roundTrip.isEmpty() && holds(estate, city) && silent(estate);
                 if (gone && estate.estate().commits().synchronous() && leads.getAsBoolean()) {
-                    estate.looks().hurry();
+                    estate.members().hurry();
                 }
             }
         } finally {

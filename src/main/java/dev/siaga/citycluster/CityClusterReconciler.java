@@ -3,7 +3,7 @@ package dev.siaga.citycluster;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.FirstLook;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.OwnEvents;
@@ -91,7 +91,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
         return estateOf(city).map(estate -> seen(city, name, estate)).orElseGet(() -> unlisted(city));
     }
 
-    private Optional<EstateRuntime> estateOf(CityCluster city) {
+    private Optional<EstateState> estateOf(CityCluster city) {
         return estates.withCity(
                 city.getMetadata().getNamespace(), new City(city.getMetadata().getName()));
     }
@@ -117,7 +117,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
         costs.forget(city.getMetadata().getNamespace(), name);
     }
 
-    private CityClusterStatus seen(CityCluster city, City name, EstateRuntime estate) {
+    private CityClusterStatus seen(CityCluster city, City name, EstateState estate) {
         Instant now = Instant.now();
         boolean own = name.equals(estate.self());
         CityPlacement.Report placed = own ? placement.follow(city, estate, now) : CityPlacement.Report.NONE;

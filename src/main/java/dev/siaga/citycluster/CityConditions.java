@@ -2,7 +2,7 @@ package dev.siaga.citycluster;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.ReplicationView;
 import dev.siaga.operator.Conditions;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -65,7 +65,7 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
         return types;
     }
 
-    static CityConditions of(CityCluster city, Heartbeat heartbeat, EstateRuntime estate) {
+    static CityConditions of(CityCluster city, Heartbeat heartbeat, EstateState estate) {
         City name = heartbeat.city();
         CityFindings found = name.equals(estate.self())
                 ? estate.findings()
@@ -77,7 +77,7 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
                 case REPLICATING -> Optional.of(replication.finding());
                 case LINK ->
                     Optional.of(new Link(city.getSpec().streaming().linkMegabitsPerSecond())
-                            .judge(estate.sight().arrivals().bytesPerSecond(), replication.streams()));
+                            .judge(estate.quorum().arrivals().bytesPerSecond(), replication.streams()));
                 case CAPACITY -> found.load().map(load -> survivable(load, name, estate));
                 case RESPONSIVE -> found.latency();
                 case BACKUP -> found.backup();
@@ -89,7 +89,7 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
         return new CityConditions(all, replication.lag(), found);
     }
 
-    private static Finding survivable(Finding load, City name, EstateRuntime estate) {
+    private static Finding survivable(Finding load, City name, EstateState estate) {
         Map<String, OptionalDouble> others = new HashMap<>();
         estate.estate().cities().stream()
                 .filter(city -> !city.equals(name))
@@ -101,9 +101,9 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
     }
 
     /** Empty for a city that is not heard of. */
-    static Optional<CityTraffic> traffic(EstateRuntime estate, City city) {
+    static Optional<CityTraffic> traffic(EstateState estate, City city) {
         return city.equals(estate.self())
-                ? Optional.of(estate.affairs().traffic())
+                ? Optional.of(estate.health().traffic())
                 : Optional.ofNullable(estate.reading().traffic().get(city));
     }
 

@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.CapacityMapping;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.words.City;
 import io.micrometer.core.instrument.Gauge;
@@ -31,7 +31,7 @@ class CityMetrics {
         this.registry = registry;
     }
 
-    void update(CityCluster city, EstateRuntime estate, CityClusterStatus shown) {
+    void update(CityCluster city, EstateState estate, CityClusterStatus shown) {
         City name = new City(city.getMetadata().getName());
         set(
                 new Series(estate.key(), name, "siaga.city.requests.per.second"),
@@ -50,7 +50,7 @@ class CityMetrics {
         set(
                 new Series(estate.key(), name, "siaga.wal.bytes.per.second"),
                 "How fast the write-ahead log of the primary city grows",
-                holds(estate, name) ? estate.sight().arrivals().bytesPerSecond() : OptionalDouble.empty());
+                holds(estate, name) ? estate.quorum().arrivals().bytesPerSecond() : OptionalDouble.empty());
     }
 
     void forget(String namespace, City city) {
@@ -65,7 +65,7 @@ class CityMetrics {
         });
     }
 
-    private static OptionalDouble line(CityCluster city, EstateRuntime estate, City name) {
+    private static OptionalDouble line(CityCluster city, EstateState estate, City name) {
         return Optional.ofNullable(city.getSpec().capacity())
                 .map(c -> CapacityMapping.of(
                         c, CityConditions.traffic(estate, name).orElse(CityTraffic.UNKNOWN)))
@@ -73,7 +73,7 @@ class CityMetrics {
                 .orElse(OptionalDouble.empty());
     }
 
-    private static boolean holds(EstateRuntime estate, City city) {
+    private static boolean holds(EstateState estate, City city) {
         return estate.reading().holder().filter(h -> h.city().equals(city)).isPresent();
     }
 

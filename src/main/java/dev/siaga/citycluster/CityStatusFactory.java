@@ -3,7 +3,7 @@ package dev.siaga.citycluster;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityClusterStatus.Way;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.DurationText;
 import dev.siaga.placement.CityPlacement;
@@ -33,7 +33,7 @@ final class CityStatusFactory {
     static CityClusterStatus of(
             CityCluster city,
             City name,
-            EstateRuntime estate,
+            EstateState estate,
             CityPlacement.Report placed,
             ServiceStatuses services,
             Instant now) {
@@ -82,13 +82,13 @@ final class CityStatusFactory {
     private static CityClusterStatus heard(
             CityCluster city,
             Heartbeat b,
-            EstateRuntime estate,
+            EstateState estate,
             CityPlacement.Report placed,
             ServiceStatuses services,
             Instant now) {
         CityConditions watched = CityConditions.of(city, b, estate);
         Optional<Finding> scaled =
-                b.city().equals(estate.self()) ? estate.affairs().scaled() : Optional.empty();
+                b.city().equals(estate.self()) ? estate.health().scaled() : Optional.empty();
         return new CityClusterStatus(
                 city.getMetadata().getGeneration(),
                 role(b),
@@ -179,7 +179,7 @@ final class CityStatusFactory {
         return all.isEmpty() ? null : all;
     }
 
-    private static String permitUntil(Heartbeat b, EstateRuntime estate) {
+    private static String permitUntil(Heartbeat b, EstateState estate) {
         return b.city().equals(estate.self()) && estate.permit() instanceof Permit.Primary p
                 ? p.until().truncatedTo(ChronoUnit.SECONDS).toString()
                 : null;

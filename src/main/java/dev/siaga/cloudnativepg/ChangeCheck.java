@@ -1,8 +1,8 @@
 package dev.siaga.cloudnativepg;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.Refusal;
 import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -20,31 +20,31 @@ final class ChangeCheck {
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(2);
 
     private final Clusters clusters;
-    private final Remembered<AtomicLong> dueAt =
-            new Remembered<>(estate -> new AtomicLong(estate.clock().nanoTime()));
+    private final PerEstate<AtomicLong> dueAt =
+            new PerEstate<>(estate -> new AtomicLong(estate.clock().nanoTime()));
 
     ChangeCheck(Clusters clusters) {
         this.clusters = clusters;
     }
 
-    boolean due(EstateRuntime estate) {
+    boolean due(EstateState estate) {
         return !estate.stopped() && estate.clock().nanoTime() - dueAt.of(estate).get() >= 0;
     }
 
     /** After a real change was refused. */
-    void soon(EstateRuntime estate) {
+    void soon(EstateState estate) {
         dueAt.of(estate).set(estate.clock().nanoTime());
     }
 
-    void attempt(EstateRuntime estate) {
+    void attempt(EstateState estate) {
         Duration next = AFTER_REFUSAL;
         try {
             clusters.tryChange(estate.local());
-            estate.affairs().admitted(Optional.empty(), Optional.empty());
+            estate.health().admitted(Optional.empty(), Optional.empty());
             next = EVERY;
         } catch (KubernetesClientException e) {
             if (e.getCode() > 0) { // without an answer nothing is known
-                estate.affairs().admitted(Optional.of(refusal(estate.local(), e)), Optional.empty());
+                estate.health().admitted(Optional.of(refusal(estate.local(), e)), Optional.empty());
             }
         }
         dueAt.of(estate).set(estate.clock().nanoTime() + next.toNanos());

@@ -3,7 +3,7 @@ package dev.siaga.cloudnativepg;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Order;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Check;
 import dev.siaga.rules.failover.model.Discard;
@@ -41,12 +41,12 @@ public class CloudNativePgEngine implements Engine {
     }
 
     @Override
-    public void poll(EstateRuntime estate) {
+    public void poll(EstateState estate) {
         poller.poll(estate);
     }
 
     @Override
-    public boolean pollCanWait(EstateRuntime estate) {
+    public boolean pollCanWait(EstateState estate) {
         return false;
     }
 
@@ -56,7 +56,7 @@ public class CloudNativePgEngine implements Engine {
     }
 
     @Override
-    public Optional<String> execute(EstateRuntime estate, Order order) {
+    public Optional<String> execute(EstateState estate, Order order) {
         return orders.execute(estate, order);
     }
 
@@ -81,28 +81,28 @@ public class CloudNativePgEngine implements Engine {
     }
 
     @Override
-    public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean copy) {
+    public Storage.Inspection inspect(EstateState estate, Discard discard, boolean copy) {
         return cloning.inspect(estate, discard, copy);
     }
 
     @Override
-    public void readCopies(EstateRuntime estate) {
+    public void readCopies(EstateState estate) {
         // Nothing is rewound, so the instances keep no copies of WAL.
     }
 
     @Override
-    public void expireCopies(EstateRuntime estate) {
+    public void expireCopies(EstateState estate) {
         cloning.expireCopies(estate);
     }
 
     /** An old primary starts as a standby without writing anything, so its position is the exact end of its WAL. */
     @Override
-    public Divergence refine(EstateRuntime estate, Divergence shown) {
+    public Divergence refine(EstateState estate, Divergence shown) {
         return shown;
     }
 
     @Override
-    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork, Set<String> names) {
+    public Optional<Divergence> divergenceAt(EstateState estate, TimelineHistory.Branch fork, Set<String> names) {
         return Optional.empty();
     }
 

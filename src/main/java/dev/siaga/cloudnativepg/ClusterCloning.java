@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.engine.VolumeCopies;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.SameObject;
 import dev.siaga.rules.failover.model.Discard;
@@ -43,7 +43,7 @@ public class ClusterCloning {
     }
 
     /** @param make whether the copies are to be made now */
-    public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean make) {
+    public Storage.Inspection inspect(EstateState estate, Discard discard, boolean make) {
         LocalCity city = estate.local();
         List<PersistentVolumeClaim> all = claims(city);
         Optional<JsonNode> cluster = clusters.document(city);
@@ -65,7 +65,7 @@ public class ClusterCloning {
                         .toList()));
     }
 
-    public void expireCopies(EstateRuntime estate) {
+    public void expireCopies(EstateState estate) {
         volumes.expire(estate);
     }
 

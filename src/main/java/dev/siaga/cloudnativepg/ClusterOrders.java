@@ -6,7 +6,7 @@ import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
 import dev.siaga.city.Containers;
 import dev.siaga.engine.Order;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Refusal;
 import dev.siaga.rules.failover.model.Estate;
@@ -33,7 +33,7 @@ record ClusterOrders(
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(100);
     private static final Duration TO_STOP = Duration.ofSeconds(10);
 
-    Optional<String> execute(EstateRuntime estate, Order order) {
+    Optional<String> execute(EstateState estate, Order order) {
         try {
             return carryOut(estate, order);
         } catch (KubernetesClientException e) {
@@ -45,7 +45,7 @@ record ClusterOrders(
         }
     }
 
-    private Optional<String> carryOut(EstateRuntime estate, Order order) {
+    private Optional<String> carryOut(EstateState estate, Order order) {
         LocalCity city = estate.local();
         return switch (order) {
             case Order.Promote _ -> with(city, cluster -> promote(estate, cluster));
@@ -69,12 +69,12 @@ record ClusterOrders(
             case Order.RestartReplica(String member) ->
                 done(() -> {
                     instances.pod(city, member).ifPresent(pod -> instances.delete(pod, TO_STOP));
-                    estate.streams().detours().restarted(member);
+                    estate.replication().detours().restarted(member);
                 });
             case Order.CloneReplica replica ->
                 done(() -> {
                     cloning.deleteInstance(city, replica.member());
-                    estate.looks().starts().cloned(replica.member());
+                    estate.members().starts().cloned(replica.member());
                 });
             case Order.DeleteData(var olderThan) -> cloning.deleteAll(city, olderThan);
             case Order.ResetCluster _, Order.Bootstrap _ -> cloning.bootstrap(city);
@@ -91,7 +91,7 @@ record ClusterOrders(
     }
 
     /** Promotes the member that was compared with the other cities, once its agent knows of the permit. */
-    private Optional<String> promote(EstateRuntime estate, ClusterState cluster) {
+    private Optional<String> promote(EstateState estate, ClusterState cluster) {
         LocalCity city = estate.local();
         if (!cluster.replica()) {
             return Optional.empty();
@@ -99,9 +99,9 @@ record ClusterOrders(
         Optional<String> chosen = (estate.permit() instanceof Permit.Primary permit
                         ? permit.member()
                         : Optional.<String>empty())
-                .or(() -> estate.evidence()
+                .or(() -> estate.observation()
                         .running(Member.Role.PRIMARY)
-                        .or(estate.evidence()::designated)
+                        .or(estate.observation()::designated)
                         .map(Member::name));
         if (chosen.isEmpty()) {
             return Optional.of("no instance of this city runs");
@@ -123,34 +123,34 @@ record ClusterOrders(
         if (!member.equals(cluster.targetPrimary())) {
             clusters.target(city, member, estate.clock().now());
         }
-        if (estate.evidence().certainlyReadOnly()) {
+        if (estate.observation().certainlyReadOnly()) {
             clusters.releaseLeaseFor(city, member);
         }
         return done(() -> clusters.change(city, cluster, new ClusterChange.Promote()));
     }
 
     /** CloudNativePG knows nothing of the permit. If it has chosen another instance, it would wait for that one for ever. */
-    private Optional<String> retarget(EstateRuntime estate, ClusterState cluster, String member) {
+    private Optional<String> retarget(EstateState estate, ClusterState cluster, String member) {
         if (cluster.replica() || cluster.suspended() || member.equals(cluster.targetPrimary())) {
             return Optional.empty();
         }
         clusters.target(estate.local(), member, estate.clock().now());
-        if (estate.evidence().certainlyReadOnly()) {
+        if (estate.observation().certainlyReadOnly()) {
             clusters.releaseLeaseFor(estate.local(), member);
         }
         return done(() -> clusters.change(estate.local(), cluster, new ClusterChange.Pause()));
     }
 
     /** The one instance that may be primary; empty where any may. */
-    private static Optional<String> onlyPermitted(EstateRuntime estate) {
-        return estate.evidence() instanceof Observation.Observed seen
+    private static Optional<String> onlyPermitted(EstateState estate) {
+        return estate.observation() instanceof Observation.Observed seen
                 ? estate.permitSight().onlyLeader(seen.at())
                 : Optional.empty();
     }
 
     /** If the promotion doesn't come, CloudNativePG must be able to choose another instance, unless no other may be primary. */
-    private Optional<String> resume(EstateRuntime estate, ClusterState cluster) {
-        boolean over = estate.evidence() instanceof Observation.Observed seen
+    private Optional<String> resume(EstateState estate, ClusterState cluster) {
+        boolean over = estate.observation() instanceof Observation.Observed seen
                 && (seen.running(Member.Role.PRIMARY).isPresent()
                         || onlyPermitted(estate).isEmpty()
                                 && seen.primaryMissingFor()
@@ -171,7 +171,7 @@ record ClusterOrders(
                         city, cluster, new ClusterChange.Follow(entry.get().name())));
     }
 
-    private Optional<String> disconnect(EstateRuntime estate, ClusterState cluster) {
+    private Optional<String> disconnect(EstateState estate, ClusterState cluster) {
         Optional<ClusterState.External> entry = cluster.at(Estate.Upstream.NOWHERE);
         if (entry.isEmpty()) {
             return missing(cluster, Estate.Upstream.NOWHERE);
@@ -182,13 +182,13 @@ record ClusterOrders(
                     estate.local(),
                     cluster,
                     new ClusterChange.Disconnect(entry.get().name(), marker));
-            estate.streams().silenced();
+            estate.replication().silenced();
         }
         return Optional.empty();
     }
 
     /** A WAL receiver that doesn't run proves nothing alone: PostgreSQL starts it again every few seconds. */
-    private Optional<String> awaitReceiverStopped(EstateRuntime estate, ClusterState cluster) {
+    private Optional<String> awaitReceiverStopped(EstateState estate, ClusterState cluster) {
         String leader = cluster.targetPrimary();
         boolean stopped = cluster.disconnected()
                 && await(
@@ -202,11 +202,11 @@ record ClusterOrders(
                                 .filter(standby -> standby.disconnectMarker().equals(cluster.disconnectMarker()))
                                 .isPresent());
         return stopped
-                ? done(() -> estate.streams().receiverStopped(leader))
+                ? done(() -> estate.replication().receiverStopped(leader))
                 : Optional.of("the designated primary hasn't shown yet that it receives nothing");
     }
 
-    private boolean await(EstateRuntime estate, String member, boolean recheck, Predicate<AgentStatus> wanted) {
+    private boolean await(EstateState estate, String member, boolean recheck, Predicate<AgentStatus> wanted) {
         Optional<Pod> pod = instances.pod(estate.local(), member);
         try {
             for (int tried = 0; pod.isPresent() && tried < TRIES; tried++) {

@@ -9,9 +9,9 @@ import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
 import dev.siaga.city.CityNodes;
 import dev.siaga.engine.MemberProbes;
 import dev.siaga.engine.Polls;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
@@ -45,7 +45,7 @@ public class ClusterPoller {
     private final Instances instances;
     private final CityNodes nodes;
     private final ExecutorService threads;
-    private final Remembered<AtomicBoolean> promoting = new Remembered<>(_ -> new AtomicBoolean());
+    private final PerEstate<AtomicBoolean> promoting = new PerEstate<>(_ -> new AtomicBoolean());
 
     @Inject
     ClusterPoller(Clusters clusters, Instances instances, CityNodes nodes) {
@@ -60,16 +60,16 @@ public class ClusterPoller {
     }
 
     /** Nothing was seen while it isn't known which instances there are. */
-    void poll(EstateRuntime estate) {
+    void poll(EstateState estate) {
         Instant at = estate.clock().now();
-        long number = estate.looks().begin();
+        long number = estate.members().begin();
         Optional<ClusterState> cluster = read(estate.local());
         Optional<List<Pod>> pods = instances.pods(estate.local());
         if (pods.isEmpty()) {
             return;
         }
         List<InstanceReport> reports = askAll(estate, cluster, pods.get());
-        if (!estate.looks().newest(number)) {
+        if (!estate.members().newest(number)) {
             return;
         }
         List<Member> members = members(estate, cluster, reports);
@@ -80,14 +80,14 @@ public class ClusterPoller {
         Optional<DatabaseStatus> written = primary.flatMap(InstanceReport::database);
 
         written.ifPresent(database ->
-                estate.streams().commits().polled(primary.get().member().name(), database.commits()));
+                estate.replication().commits().polled(primary.get().member().name(), database.commits()));
         cluster.ifPresent(known -> promoting.of(estate).set(known.promoting()));
         estate.timeline().began(written.flatMap(DatabaseStatus::beginning));
-        estate.looks()
+        estate.members()
                 .probed(pods.get().stream()
                         .map(pod -> MemberProbes.of(pod, AgentStatus.PORT))
                         .toList());
-        settings.ifPresent(known -> estate.affairs()
+        settings.ifPresent(known -> estate.health()
                 .engineFault(
                         agentFault(estate, cluster.get(), pods.get(), known).or(() -> disarmed(estate, reports)),
                         fault(estate, cluster.get(), known)));
@@ -95,14 +95,14 @@ public class ClusterPoller {
         if (cluster.isPresent()
                 && written.filter(database -> usesNames(cluster.get(), database))
                         .isPresent()) {
-            estate.streams().namesLoaded();
+            estate.replication().namesLoaded();
         }
         Stalls.update(estate, cluster, reports);
-        nodes.placement(estate.local(), pods.get(), members).ifPresent(estate.affairs()::placed);
+        nodes.placement(estate.local(), pods.get(), members).ifPresent(estate.health()::placed);
     }
 
     /** Whether the last poll found reconciliation still switched off for a promotion. */
-    boolean promoting(EstateRuntime estate) {
+    boolean promoting(EstateState estate) {
         return promoting.of(estate).get();
     }
 
@@ -122,7 +122,7 @@ public class ClusterPoller {
         }
     }
 
-    private List<InstanceReport> askAll(EstateRuntime estate, Optional<ClusterState> cluster, List<Pod> pods) {
+    private List<InstanceReport> askAll(EstateState estate, Optional<ClusterState> cluster, List<Pod> pods) {
         List<Future<InstanceReport>> asked = pods.stream()
                 .map(pod -> threads.submit(() -> ask(estate, cluster, pod)))
                 .toList();
@@ -140,7 +140,7 @@ public class ClusterPoller {
         return reports;
     }
 
-    private InstanceReport ask(EstateRuntime estate, Optional<ClusterState> cluster, Pod pod) {
+    private InstanceReport ask(EstateState estate, Optional<ClusterState> cluster, Pod pod) {
         String name = pod.getMetadata().getName();
         BooleanSupplier stalled = estate.clock().stallsWithin(AgentClient.TIMEOUT);
         Consumer<Member> olderData = Polls.olderDataCheck(estate);
@@ -154,7 +154,7 @@ public class ClusterPoller {
             olderData.accept(member);
             status.running()
                     .ifPresent(database -> database.standby()
-                            .ifPresent(standby -> estate.looks()
+                            .ifPresent(standby -> estate.members()
                                     .starts()
                                     .replay()
                                     .answered(
@@ -172,7 +172,7 @@ public class ClusterPoller {
         }
     }
 
-    private List<Member> members(EstateRuntime estate, Optional<ClusterState> cluster, List<InstanceReport> reports) {
+    private List<Member> members(EstateState estate, Optional<ClusterState> cluster, List<InstanceReport> reports) {
         List<Member> members =
                 new ArrayList<>(reports.stream().map(InstanceReport::member).toList());
         if (members.isEmpty() && cluster.filter(ClusterState::empty).isPresent()) {
@@ -186,7 +186,7 @@ public class ClusterPoller {
 
     /** An agent that is silent may be as slow as the policy allows, so the fence grace is never shorter than the policy's. */
     private static Observation.Settings settings(
-            EstateRuntime estate, ClusterState cluster, List<InstanceReport> reports, Duration skew) {
+            EstateState estate, ClusterState cluster, List<InstanceReport> reports, Duration skew) {
         Duration retryTimeout = reports.stream()
                 .flatMap(report -> report.status().stream())
                 .map(AgentStatus::retryTimeout)
@@ -205,7 +205,7 @@ public class ClusterPoller {
     }
 
     /** An agent arms itself a moment after the adoption, when it finds the admission policy in force. */
-    private static Optional<String> disarmed(EstateRuntime estate, List<InstanceReport> reports) {
+    private static Optional<String> disarmed(EstateState estate, List<InstanceReport> reports) {
         return reports.stream()
                 .filter(_ -> !(estate.permit() instanceof Permit.Absent))
                 .filter(report -> report.status().filter(AgentStatus::disarmed).isPresent())
@@ -216,7 +216,7 @@ public class ClusterPoller {
     }
 
     private static Optional<String> agentFault(
-            EstateRuntime estate, ClusterState cluster, List<Pod> pods, Observation.Settings settings) {
+            EstateState estate, ClusterState cluster, List<Pod> pods, Observation.Settings settings) {
         Timing timing = estate.estate().timing();
         Optional<Pod> unfenced =
                 pods.stream().filter(pod -> !Instances.hasAgent(pod)).findFirst();
@@ -233,7 +233,7 @@ public class ClusterPoller {
         return Optional.empty();
     }
 
-    private static Optional<String> fault(EstateRuntime estate, ClusterState cluster, Observation.Settings settings) {
+    private static Optional<String> fault(EstateState estate, ClusterState cluster, Observation.Settings settings) {
         if (settings.timing().slowerThan(estate.estate().timing().lock())) {
             return Optional.of(
                     "a fencing agent's --retry-timeout is longer than the policy's cloudNativePG.retryTimeout: lower it, or raise that in the policy of every city");

@@ -3,7 +3,7 @@ package dev.siaga.cloudnativepg;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
 import dev.siaga.engine.Polls;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Stall;
@@ -18,11 +18,11 @@ import java.util.Set;
 final class Stalls {
     private Stalls() {}
 
-    static void update(EstateRuntime estate, Optional<ClusterState> cluster, List<InstanceReport> reports) {
+    static void update(EstateState estate, Optional<ClusterState> cluster, List<InstanceReport> reports) {
         if (cluster.isEmpty() || estate.permit() instanceof Permit.Recloning) {
             return; // what was seen last tells why the city is cloned
         }
-        estate.affairs()
+        estate.health()
                 .keepsWal(reports.stream()
                         .filter(report -> report.member().writes())
                         .flatMap(report -> report.database().stream())
@@ -46,13 +46,13 @@ final class Stalls {
                                 estate, estate.snapshot(estate.clock().now()))
                         .filter(oldest -> oldest.aheadOf(at.position()) > 0)
                         .isPresent());
-        estate.streams()
+        estate.replication()
                 .stalls()
                 .seen(place.stream().toList(), removed.map(Set::of).orElse(Set.of()));
     }
 
     /** Each vain try looks like a stream for a moment. So a stall ends only when the instance has received something. */
-    private static Optional<Stall.Place> place(EstateRuntime estate, ClusterState cluster, InstanceReport leader) {
+    private static Optional<Stall.Place> place(EstateState estate, ClusterState cluster, InstanceReport leader) {
         DatabaseStatus database = leader.database().orElseThrow();
         String name = leader.member().name();
         var place = new Stall.Place(
@@ -63,8 +63,9 @@ final class Stalls {
                 cluster.sourceEntry().filter(ClusterState.External::archive).isPresent()
                         ? Stall.Kind.RESTORES
                         : Stall.Kind.RUNS);
-        boolean known =
-                estate.streams().stalls().stalls().stream().map(Stall::place).anyMatch(place::equals);
+        boolean known = estate.replication().stalls().stalls().stream()
+                .map(Stall::place)
+                .anyMatch(place::equals);
         return Optional.of(place).filter(_ -> known || !database.streaming());
     }
 }

@@ -1,7 +1,7 @@
 package dev.siaga.engine;
 
 import dev.siaga.adapter.wire.Validity;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Divergence;
@@ -21,21 +21,21 @@ import java.util.function.Predicate;
  */
 public interface Engine {
     /** A job that the operator runs for each estate whenever it is due. */
-    record Check(String what, Predicate<EstateRuntime> due, Consumer<EstateRuntime> run) {}
+    record Check(String what, Predicate<EstateState> due, Consumer<EstateState> run) {}
 
     /** @param member empty text for a certificate of the whole city */
     record Certificate(String kind, String member, Validity validity) {}
 
     /** Polls the members, and stores the observation in the estate. */
-    void poll(EstateRuntime estate);
+    void poll(EstateState estate);
 
     /** Whether the last poll is still good enough. It never blocks. */
-    boolean pollCanWait(EstateRuntime estate);
+    boolean pollCanWait(EstateState estate);
 
     List<Check> checks();
 
     /** Returns what blocked the order, or nothing if it was carried out. Every order is safe to repeat. */
-    Optional<String> execute(EstateRuntime estate, Order order);
+    Optional<String> execute(EstateState estate, Order order);
 
     /** The members' Pods in the order of their names; empty until they were listed once. */
     Optional<List<Pod>> pods(LocalCity city);
@@ -50,18 +50,18 @@ public interface Engine {
     boolean configuredAsPrimary(LocalCity city);
 
     /** What a discard would destroy, and whether a copy outlives it. With {@code copy}, the copies are made now. */
-    Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean copy);
+    Storage.Inspection inspect(EstateState estate, Discard discard, boolean copy);
 
     /** Stores in the estate which copies of WAL the members keep, and which rewinds wait for an approval. */
-    void readCopies(EstateRuntime estate);
+    void readCopies(EstateState estate);
 
-    void expireCopies(EstateRuntime estate);
+    void expireCopies(EstateState estate);
 
     /** The same divergence, with the exact end of the old primary's WAL if the engine knows it. */
-    Divergence refine(EstateRuntime estate, Divergence shown);
+    Divergence refine(EstateState estate, Divergence shown);
 
     /** What these members had beyond a fork, if the engine still knows that of each one after the rewind. */
-    Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork, Set<String> names);
+    Optional<Divergence> divergenceAt(EstateState estate, TimelineHistory.Branch fork, Set<String> names);
 
     /** The certificates without which the engine can't be reached. */
     List<Certificate> certificates(LocalCity city);

@@ -1,6 +1,6 @@
 package dev.siaga.engine;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Check;
 import dev.siaga.rules.failover.model.Discard;
@@ -45,17 +45,17 @@ class EngineSelector implements Engine {
     }
 
     @Override
-    public void poll(EstateRuntime estate) {
+    public void poll(EstateState estate) {
         of(estate.local()).poll(estate);
     }
 
     @Override
-    public boolean pollCanWait(EstateRuntime estate) {
+    public boolean pollCanWait(EstateState estate) {
         return of(estate.local()).pollCanWait(estate);
     }
 
     @Override
-    public Optional<String> execute(EstateRuntime estate, Order order) {
+    public Optional<String> execute(EstateState estate, Order order) {
         return of(estate.local()).execute(estate, order);
     }
 
@@ -80,27 +80,27 @@ class EngineSelector implements Engine {
     }
 
     @Override
-    public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean copy) {
+    public Storage.Inspection inspect(EstateState estate, Discard discard, boolean copy) {
         return of(estate.local()).inspect(estate, discard, copy);
     }
 
     @Override
-    public void readCopies(EstateRuntime estate) {
+    public void readCopies(EstateState estate) {
         of(estate.local()).readCopies(estate);
     }
 
     @Override
-    public void expireCopies(EstateRuntime estate) {
+    public void expireCopies(EstateState estate) {
         of(estate.local()).expireCopies(estate);
     }
 
     @Override
-    public Divergence refine(EstateRuntime estate, Divergence shown) {
+    public Divergence refine(EstateState estate, Divergence shown) {
         return of(estate.local()).refine(estate, shown);
     }
 
     @Override
-    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork, Set<String> names) {
+    public Optional<Divergence> divergenceAt(EstateState estate, TimelineHistory.Branch fork, Set<String> names) {
         return of(estate.local()).divergenceAt(estate, fork, names);
     }
 

@@ -1,6 +1,6 @@
 package dev.siaga.engine;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.eligibility.OlderData;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Lsn;
@@ -21,22 +21,22 @@ public final class Polls {
     private Polls() {}
 
     /** For how long the city has had no primary. A city that stands by lacks what it must have when none of its members runs. */
-    public static Duration primaryMissing(EstateRuntime estate, List<Member> seen) {
+    public static Duration primaryMissing(EstateState estate, List<Member> seen) {
         boolean present = seen.stream().anyMatch(Member::writes)
                 || seen.stream().anyMatch(Member.Running.class::isInstance)
                         && !(estate.permit() instanceof Permit.Primary);
         return !present && seen.stream().anyMatch(Member::missedInStall)
-                ? estate.looks().primaryUnknown()
-                : estate.looks().primaryMissing(present);
+                ? estate.members().primaryUnknown()
+                : estate.members().primaryMissing(present);
     }
 
     /** Call it before the request, and give it the answer: a member is compared with what it had reported before it was asked. */
-    public static Consumer<Member> olderDataCheck(EstateRuntime estate) {
+    public static Consumer<Member> olderDataCheck(EstateState estate) {
         Optional<EpochRecord> held = estate.reading().heldBy(estate.self());
         return member -> {
             if (member instanceof Member.Running running
                     && held.filter(before -> OlderData.shownBy(running, before)).isPresent()) {
-                estate.looks().starts().showsOlderData(running.name());
+                estate.members().starts().showsOlderData(running.name());
             }
         };
     }
@@ -50,11 +50,11 @@ public final class Polls {
     }
 
     /** From where on the primary city has WAL. Empty while its database isn't reached: the city couldn't try, nor be cloned from there. */
-    public static Optional<Lsn> oldestWalOfPrimary(EstateRuntime estate, Snapshot s) {
+    public static Optional<Lsn> oldestWalOfPrimary(EstateState estate, Snapshot s) {
         return s.quorum() instanceof Quorum.Reachable q && q.holderWrites()
                 ? q.holder()
                         .map(Quorum.Holder::city)
-                        .filter(estate.ways()::there)
+                        .filter(estate.peers()::there)
                         .map(estate.reading().findings()::get)
                         .flatMap(CityFindings::walFrom)
                         .map(Lsn::new)

@@ -1,7 +1,7 @@
 package dev.siaga.engine;
 
 import dev.siaga.api.v1alpha1.KeptCopy;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.SameObject;
 import dev.siaga.rules.failover.model.Permit;
@@ -43,7 +43,7 @@ public final class VolumeCopies {
     }
 
     /** @param make whether a VolumeSnapshot may be created, and the copy be put into the status */
-    public Copy of(EstateRuntime estate, String member, PersistentVolumeClaim claim, boolean make) {
+    public Copy of(EstateState estate, String member, PersistentVolumeClaim claim, boolean make) {
         String name = claim.getMetadata().getName();
         if (claim.getSpec().getVolumeName() == null || claim.isMarkedForDeletion()) {
             return Copy.ASSURED; // it has never had data, or its deletion can't be taken back
@@ -51,7 +51,7 @@ public final class VolumeCopies {
         if (retained(claim)) {
             String volume = claim.getSpec().getVolumeName();
             if (make
-                    && estate.affairs().storage().copies().stream()
+                    && estate.health().storage().copies().stream()
                             .noneMatch(copy -> copy.name().equals(volume))) {
                 note(estate, KeptCopy.VOLUME, volume, member, estate.clock().now(), Optional.empty());
             }
@@ -71,7 +71,7 @@ public final class VolumeCopies {
      * @param occasion part of the snapshot's name, so that an earlier snapshot of the claim isn't taken for this one
      */
     public Copy snapshot(
-            EstateRuntime estate, String member, PersistentVolumeClaim claim, String occasion, boolean make) {
+            EstateState estate, String member, PersistentVolumeClaim claim, String occasion, boolean make) {
         try {
             return named(
                     estate,
@@ -96,7 +96,7 @@ public final class VolumeCopies {
                 .isPresent();
     }
 
-    private Copy named(EstateRuntime estate, String member, PersistentVolumeClaim claim, String name, boolean make) {
+    private Copy named(EstateState estate, String member, PersistentVolumeClaim claim, String name, boolean make) {
         String claimName = claim.getMetadata().getName();
         Copy pending = new Copy.Pending("a VolumeSnapshot of " + claimName);
         GenericKubernetesResource snapshot = snapshots(estate).withName(name).get();
@@ -128,7 +128,7 @@ public final class VolumeCopies {
                 : pending;
     }
 
-    private static GenericKubernetesResource wanted(EstateRuntime estate, String name, String claim) {
+    private static GenericKubernetesResource wanted(EstateState estate, String name, String claim) {
         return new GenericKubernetesResourceBuilder()
                 .withApiVersion(GROUP + "/v1")
                 .withKind(KeptCopy.SNAPSHOT)
@@ -141,8 +141,8 @@ public final class VolumeCopies {
     }
 
     private static void note(
-            EstateRuntime estate, String kind, String name, String member, Instant created, Optional<Instant> expires) {
-        estate.affairs()
+            EstateState estate, String kind, String name, String member, Instant created, Optional<Instant> expires) {
+        estate.health()
                 .storage()
                 .kept(new KeptCopy(
                         kind,
@@ -156,20 +156,20 @@ public final class VolumeCopies {
                         null));
     }
 
-    private static long epoch(EstateRuntime estate) {
+    private static long epoch(EstateState estate) {
         return estate.permit() instanceof Permit.Recloning begun ? begun.epoch() : estate.highestEpoch();
     }
 
     /** Deletes the snapshots that have expired, and forgets each copy that is gone. The guards remove their WAL themselves. */
-    public void expire(EstateRuntime estate) {
-        for (KeptCopy copy : estate.affairs().storage().copies()) {
+    public void expire(EstateState estate) {
+        for (KeptCopy copy : estate.health().storage().copies()) {
             boolean expired = copy.expiresAt() != null
                     && Instant.parse(copy.expiresAt()).isBefore(estate.clock().now());
             if (expired && copy.kind().equals(KeptCopy.SNAPSHOT)) {
                 deleteSnapshot(estate, copy.name());
             }
             if (expired || !copy.kind().equals(KeptCopy.WAL) && !exists(estate, copy)) {
-                estate.affairs().storage().removed(copy);
+                estate.health().storage().removed(copy);
             }
         }
     }
@@ -184,7 +184,7 @@ public final class VolumeCopies {
     }
 
     /** Deletes a VolumeSnapshot that has expired. One whose label somebody has taken off stays. */
-    private void deleteSnapshot(EstateRuntime estate, String name) {
+    private void deleteSnapshot(EstateState estate, String name) {
         Optional.ofNullable(snapshots(estate).withName(name).get())
                 .filter(snapshot -> estate.key()
                         .policy()
@@ -192,7 +192,7 @@ public final class VolumeCopies {
                 .ifPresent(snapshot -> new SameObject<>(client, snapshot, PLURAL).delete());
     }
 
-    private boolean exists(EstateRuntime estate, KeptCopy copy) {
+    private boolean exists(EstateState estate, KeptCopy copy) {
         return (copy.kind().equals(KeptCopy.SNAPSHOT)
                         ? snapshots(estate).withName(copy.name()).get()
                         : client.persistentVolumes().withName(copy.name()).get())
@@ -201,7 +201,7 @@ public final class VolumeCopies {
 
     private NonNamespaceOperation<
                     GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
-            snapshots(EstateRuntime estate) {
+            snapshots(EstateState estate) {
         return client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
                         .withGroup(GROUP)
                         .withVersion("v1")

@@ -25,7 +25,7 @@ final class Absence {
     /** The look of this time didn't show it. */
     synchronized void seen(long look) {
         if (!missed) {
-            since += Math.max(0, look - since - CitySight.UNASKED.toNanos());
+            since += Math.max(0, look - since - MemberTracker.UNASKED.toNanos());
         }
         missed = true;
         countedUntil = Math.max(since, look);

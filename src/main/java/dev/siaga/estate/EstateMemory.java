@@ -14,7 +14,7 @@ import org.jboss.logging.Logger;
 public final class EstateMemory {
     private static final Logger LOG = Logger.getLogger(EstateMemory.class);
 
-    private final Map<Remembered<?>, Object> values = new ConcurrentHashMap<>();
+    private final Map<PerEstate<?>, Object> values = new ConcurrentHashMap<>();
     private final Map<Object, Runnable> removals = new HashMap<>();
     private boolean ended;
 
@@ -22,7 +22,7 @@ public final class EstateMemory {
 
     /** Not by computeIfAbsent: one value may be made from another. */
     @SuppressWarnings("unchecked") // A key is only stored with a value of its own type.
-    <T> T value(Remembered<T> key, Supplier<T> first) {
+    <T> T value(PerEstate<T> key, Supplier<T> first) {
         Object known = values.get(key);
         if (known == null) {
             T made = first.get();

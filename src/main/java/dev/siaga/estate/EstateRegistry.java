@@ -36,7 +36,7 @@ public class EstateRegistry {
     private final Shards shards;
     private final City self;
     private final OperatorClock clock;
-    private final Map<EstateKey, EstateRuntime> estates = new ConcurrentHashMap<>();
+    private final Map<EstateKey, EstateState> estates = new ConcurrentHashMap<>();
     private final Set<EstateKey> refused = ConcurrentHashMap.newKeySet();
     private final Set<String> retired = ConcurrentHashMap.newKeySet();
     private final Map<EstateKey, String> unusable = new ConcurrentHashMap<>();
@@ -83,16 +83,16 @@ public class EstateRegistry {
         return self;
     }
 
-    public Collection<EstateRuntime> all() {
+    public Collection<EstateState> all() {
         return estates.values();
     }
 
-    public Optional<EstateRuntime> find(EstateKey key) {
+    public Optional<EstateState> find(EstateKey key) {
         return Optional.ofNullable(estates.get(key));
     }
 
     /** The one estate of a namespace that lists this city. */
-    public Optional<EstateRuntime> withCity(String namespace, City city) {
+    public Optional<EstateState> withCity(String namespace, City city) {
         return Optional.ofNullable(policies).stream()
                 .flatMap(known -> in(known, namespace))
                 .flatMap(policy -> find(EstateKey.of(policy)).stream())
@@ -255,9 +255,9 @@ public class EstateRegistry {
         if (retired.contains(policy.getMetadata().getUid())) {
             return;
         }
-        EstateRuntime estate = estates.computeIfAbsent(key, k -> {
+        EstateState estate = estates.computeIfAbsent(key, k -> {
             followers.forEach(follower -> follower.follow(k));
-            EstateRuntime begun = new EstateRuntime(k, self, usable, clock);
+            EstateState begun = new EstateState(k, self, usable, clock);
             // Before any thread can find it, and with it the quorum.
             recall(begun, policy);
             return begun;
@@ -270,13 +270,13 @@ public class EstateRegistry {
         recall(estate, policy);
     }
 
-    private static void recall(EstateRuntime estate, FailoverPolicy policy) {
+    private static void recall(EstateState estate, FailoverPolicy policy) {
         Optional<FailoverPolicyStatus> status = Optional.ofNullable(policy.getStatus());
         status.filter(kept -> kept.epoch() != null)
                 .ifPresent(kept -> estate.remember(
                         kept.epoch(), Optional.ofNullable(kept.lastHolder()).map(City::new)));
-        status.map(FailoverPolicyStatus::quorumID).ifPresent(estate.sight()::remember);
-        status.map(FailoverPolicyStatus::copies).ifPresent(estate.affairs().storage()::recall);
+        status.map(FailoverPolicyStatus::quorumID).ifPresent(estate.quorum()::remember);
+        status.map(FailoverPolicyStatus::copies).ifPresent(estate.health().storage()::recall);
     }
 
     /** Whether its namespace has an older policy, which counts in its place. */

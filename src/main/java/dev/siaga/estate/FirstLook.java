@@ -15,10 +15,10 @@ public final class FirstLook {
     private FirstLook() {}
 
     /** Whether the quorum is untried, or the permit or the members haven't been seen yet. */
-    public static boolean isAwaited(EstateRuntime estate) {
-        return estate.sight().isNew()
-                && (estate.sight().unreachable().filter(Quorum::untried).isPresent()
+    public static boolean isAwaited(EstateState estate) {
+        return estate.quorum().isNew()
+                && (estate.quorum().unreachable().filter(Quorum::untried).isPresent()
                         || !estate.permitSight().known()
-                        || estate.evidence() instanceof Observation.Missing);
+                        || estate.observation() instanceof Observation.Missing);
     }
 }

@@ -99,7 +99,7 @@ public final class LastReign {
      * Whether this city won, and could not be primary: for its database, or for its API server. Never in a pause: no
      * other city takes over then, so this one must not yield to them.
      */
-    boolean balked(EstateRuntime estate, Instant now) {
+    boolean balked(EstateState estate, Instant now) {
         if (estate.estate().paused()) {
             return false;
         }
@@ -109,7 +109,7 @@ public final class LastReign {
                         .lastOf(estate.self())
                         // A drain or a switchover inside the city has ended that epoch, and not its API server.
                         .filter(_ -> estate.ledBefore()
-                                .filter(estate.evidence()::replaced)
+                                .filter(estate.observation()::replaced)
                                 .isEmpty())
                         .filter(won ->
                                 answers.cost(won, permit, now, estate.estate().timing()))

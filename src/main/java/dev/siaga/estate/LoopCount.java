@@ -13,11 +13,11 @@ final class LoopCount {
     }
 
     /** Takes the lock as it is read now. */
-    StreamSight.Loops read(String leader, Object lock) {
+    ReplicationTracker.Loops read(String leader, Object lock) {
         Optional<Seen> before = last.filter(seen -> seen.leader().equals(leader));
         boolean another = before.filter(seen -> seen.lock().equals(lock)).isEmpty();
         int loops = before.map(seen -> seen.loops() + (another ? 1 : 0)).orElse(0);
         last = Optional.of(new Seen(leader, lock, loops));
-        return new StreamSight.Loops(loops, another);
+        return new ReplicationTracker.Loops(loops, another);
     }
 }

@@ -45,7 +45,7 @@ final class RenewalSight {
     /** Once for each wait: while there is no leader, nothing more is written. */
     boolean wantsGlimpse() {
         Duration waited = since(askedFirst.orElse(clock.nanoTime()));
-        return glimpse.isEmpty() && waited.compareTo(SLOW) >= 0 && waited.compareTo(QuorumSight.ELECTION) < 0;
+        return glimpse.isEmpty() && waited.compareTo(SLOW) >= 0 && waited.compareTo(QuorumCache.ELECTION) < 0;
     }
 
     void glimpsed(Revision reached) {
@@ -73,7 +73,7 @@ final class RenewalSight {
     private boolean shows(Glimpse earlier, Revision now) {
         return revision <= earlier.revision().number()
                 && now.continues(earlier.revision())
-                && since(earlier.at()).compareTo(QuorumSight.ELECTION) <= 0;
+                && since(earlier.at()).compareTo(QuorumCache.ELECTION) <= 0;
     }
 
     /**
@@ -82,7 +82,7 @@ final class RenewalSight {
      */
     private long beforeAll(long askedAt) {
         long first = askedFirst.orElse(askedAt);
-        return askedAt - first > 0 && askedAt - first <= QuorumSight.ELECTION.toNanos() ? first : askedAt;
+        return askedAt - first > 0 && askedAt - first <= QuorumCache.ELECTION.toNanos() ? first : askedAt;
     }
 
     /**

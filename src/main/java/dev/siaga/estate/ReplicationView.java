@@ -16,11 +16,11 @@ import java.util.Optional;
  */
 public record ReplicationView(Finding finding, Optional<Duration> lag, int streams) {
 
-    public static ReplicationView of(EstateRuntime estate, Heartbeat city, Optional<Boolean> streaming) {
+    public static ReplicationView of(EstateState estate, Heartbeat city, Optional<Boolean> streaming) {
         Optional<Quorum.Holder> holder = estate.reading().holder();
         Timing timing = estate.estate().timing();
         Duration resolution = timing.resolution();
-        Optional<Lag> lag = estate.sight().arrivals().lag(city.replayed());
+        Optional<Lag> lag = estate.quorum().arrivals().lag(city.replayed());
         Optional<Duration> shown =
                 lag.flatMap(l -> l.shown(timing.recoveryPoint().plus(resolution)));
         if (holder.filter(h -> h.city().equals(city.city())).isPresent()) {
@@ -29,7 +29,7 @@ public record ReplicationView(Finding finding, Optional<Duration> lag, int strea
                     city.unreplayed() == 0 ? Optional.of(Duration.ZERO) : shown,
                     estate.estate().cities().size() - 1);
         }
-        Optional<Lag> received = estate.sight().arrivals().lag(city.position());
+        Optional<Lag> received = estate.quorum().arrivals().lag(city.position());
         Finding finding = holder.isEmpty()
                 ? Finding.notMeasured("no city has the primary role")
                 : Lag.judge(received, lag, streaming, timing.recoveryPoint(), resolution);

@@ -20,7 +20,7 @@ final class WriteSight {
     private Optional<Refused> refused = Optional.empty();
     private long takenAt;
     /** How many more writes may fail before it is known that the quorum takes none. */
-    private int firstWrites = QuorumSight.FIRST_QUESTIONS;
+    private int firstWrites = QuorumCache.FIRST_QUESTIONS;
 
     WriteSight(OperatorClock clock) {
         this.clock = clock;

@@ -2,7 +2,7 @@ package dev.siaga.fence;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.fence.GuardPart.Finding;
 import dev.siaga.fence.GuardPart.Finding.Broken;
 import dev.siaga.fence.GuardPart.Finding.Kept;
@@ -73,16 +73,16 @@ public class Guard {
     }
 
     /** Whether it is time to look after an estate's guard: at once when somebody changed it, else every few seconds. */
-    public boolean due(EstateRuntime estate) {
+    public boolean due(EstateState estate) {
         return needed(estate) && estate.guard().checkDue(CHECK_EVERY);
     }
 
     /** The same, or sooner: together with all other estates, so that one list of the API server serves them all. */
-    public boolean dueWithAll(EstateRuntime estate) {
+    public boolean dueWithAll(EstateState estate) {
         return due(estate) || needed(estate) && estate.guard().roundBegun(CHECK_EVERY);
     }
 
-    private static boolean needed(EstateRuntime estate) {
+    private static boolean needed(EstateState estate) {
         return !estate.stopped() && !(estate.permit() instanceof Permit.Absent);
     }
 
@@ -90,7 +90,7 @@ public class Guard {
      * Looks after the guard, in every replica: each tells others by its beacon whether the fence is sound. What had to be put right counts as
      * sound once the next look finds it standing: the API server takes a moment to judge by it.
      */
-    public void check(EstateRuntime estate) {
+    public void check(EstateState estate) {
         boolean calm = estate.guard().calm();
         estate.guard().checking();
         boolean stood = estate.guard().stood();
@@ -116,18 +116,18 @@ public class Guard {
     }
 
     /** What the keeper's last look found: it reads the permit all the time, and puts it back itself. */
-    private static Finding permit(EstateRuntime estate) {
+    private static Finding permit(EstateState estate) {
         return estate.guard().permitKept()
                 ? Kept.of("the permit, the Lease " + estate.key().permitName() + ",")
                 : new Stands();
     }
 
-    private void repaired(EstateRuntime estate, String what) {
+    private void repaired(EstateState estate, String what) {
         estate.guard().seen(Optional.of(what + " a moment ago: checking again"));
         tell(estate, Reason.GUARD_REPAIRED, what);
     }
 
-    private void tell(EstateRuntime estate, Reason reason, String what) {
+    private void tell(EstateState estate, Reason reason, String what) {
         LOG.warnf("estate=%s %s", estate.key(), what);
         Optional.ofNullable(client.resources(FailoverPolicy.class)
                         .inNamespace(estate.key().namespace())
@@ -137,23 +137,23 @@ public class Guard {
     }
 
     /** Makes the guard what it must be; answers what keeps it from standing, with the remedy. */
-    public Optional<String> ensure(EstateRuntime estate) {
+    public Optional<String> ensure(EstateState estate) {
         estate.guard().checking();
         return look(estate) instanceof Broken(String why) ? Optional.of(why) : Optional.empty();
     }
 
     /** The same, unless it has just been looked after: while no city writes, nobody waits for that. */
-    public void ensureIfDue(EstateRuntime estate) {
+    public void ensureIfDue(EstateState estate) {
         if (due(estate)) {
             estate.guard().seen(ensure(estate));
         }
     }
 
-    private Finding look(EstateRuntime estate) {
+    private Finding look(EstateState estate) {
         return gravest(lookAtShared(), ofComponent(estate), own(estate).ensure());
     }
 
-    private Finding ofComponent(EstateRuntime estate) {
+    private Finding ofComponent(EstateState estate) {
         try {
             return estate.local().cloudNativePg()
                     ? part(manifest.cloudNativePg()).ensure()
@@ -203,7 +203,7 @@ public class Guard {
     }
 
     /** Whether the estate's own binding stands, by a list that serves all estates. Anything else is looked at closely. */
-    private boolean listedSound(EstateRuntime estate) {
+    private boolean listedSound(EstateState estate) {
         return listed.of(estate)
                 .filter(found -> !found.isMarkedForDeletion()
                         && found.hasFinalizer(AdmissionManifest.IN_FORCE)
@@ -211,7 +211,7 @@ public class Guard {
                 .isPresent();
     }
 
-    private GuardPart<ValidatingAdmissionPolicyBinding> own(EstateRuntime estate) {
+    private GuardPart<ValidatingAdmissionPolicyBinding> own(EstateState estate) {
         return new GuardPart<>(
                 bindings(),
                 wanted(estate),
@@ -219,12 +219,12 @@ public class Guard {
                 present -> over(present, wanted(estate)));
     }
 
-    private boolean stands(ValidatingAdmissionPolicyBinding present, EstateRuntime estate) {
+    private boolean stands(ValidatingAdmissionPolicyBinding present, EstateState estate) {
         estate.guard().guards(AdmissionManifest.scope(present));
         return AdmissionManifest.same(present, wanted(estate));
     }
 
-    private static ValidatingAdmissionPolicyBinding wanted(EstateRuntime estate) {
+    private static ValidatingAdmissionPolicyBinding wanted(EstateState estate) {
         return AdmissionManifest.binding(estate.key(), estate.local());
     }
 

@@ -1,7 +1,7 @@
 package dev.siaga.fence;
 
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
@@ -48,7 +48,7 @@ public class GuardWatch {
         }
     }
 
-    private static void changed(EstateRuntime estate, String binding) {
+    private static void changed(EstateState estate, String binding) {
         if (binding.equals(estate.key().bindingName())) {
             estate.guard().changed();
         }

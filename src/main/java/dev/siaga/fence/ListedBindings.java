@@ -1,6 +1,6 @@
 package dev.siaga.fence;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class ListedBindings {
     }
 
     /** As it was listed since the last look at this estate's guard. */
-    synchronized Optional<ValidatingAdmissionPolicyBinding> of(EstateRuntime estate) {
+    synchronized Optional<ValidatingAdmissionPolicyBinding> of(EstateState estate) {
         long now = estate.clock().nanoTime();
         if (listedAt.isEmpty() || now - answeredAt >= FOR || estate.guard().checkedSince(listedAt.getAsLong())) {
             known = client

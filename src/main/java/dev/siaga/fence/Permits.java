@@ -1,7 +1,7 @@
 package dev.siaga.fence;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -83,7 +83,7 @@ public class Permits {
      * not renew from now on, nor anybody take the city out of standby. A keeper may have sent an extension just before the end, and a slow API server would take it later: it compares the version
      * that was read, so after this it is refused. True when it is certain.
      */
-    public boolean seal(EstateRuntime estate, Stored stored) {
+    public boolean seal(EstateState estate, Stored stored) {
         Instant now = estate.clock().now();
         if (!(stored.permit() instanceof Permit.Primary ended) || !ended.endedAt(now)) {
             return false;

@@ -8,7 +8,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumDocuments.EpochDocument;
@@ -61,11 +61,11 @@ public class Retirement {
      *
      * @param estate empty if this operator started when the manifests were unusable, as without their CityClusters
      */
-    public record Leaver(EstateKey key, City self, Optional<EstateRuntime> estate) {
+    public record Leaver(EstateKey key, City self, Optional<EstateState> estate) {
         private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
 
         private Duration patience() {
-            return estate.map(EstateRuntime::patience).orElse(USUAL_PATIENCE);
+            return estate.map(EstateState::patience).orElse(USUAL_PATIENCE);
         }
     }
 
@@ -85,7 +85,7 @@ public class Retirement {
     /** The next step of it, to be repeated until it is done. */
     public Progress advance(Leaver leaver, Remains remains) {
         EstateKey key = leaver.key();
-        leaver.estate().ifPresent(EstateRuntime::stop);
+        leaver.estate().ifPresent(EstateState::stop);
         if (leaver.estate().isEmpty() && !guard.binds(key) && permits.stored(key) == null) {
             return Progress.DONE;
         }

@@ -5,7 +5,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.Availabilities;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
@@ -69,7 +69,7 @@ class EstateSights {
         return estates.find(key).map(estate -> look(policy, estate, now)).orElseGet(() -> unkept(policy, key));
     }
 
-    private EstateLine look(FailoverPolicy policy, EstateRuntime estate, Instant now) {
+    private EstateLine look(FailoverPolicy policy, EstateState estate, Instant now) {
         Snapshot seen = estate.snapshot(now);
         if (seen.quorum().untried()) {
             return unkept(policy, estate.key());
@@ -105,7 +105,7 @@ class EstateSights {
     synchronized void follow(Instant now) {
         estates.all()
                 .forEach(estate -> follow(
-                        estate.key(), estate.sight().quorum(estate.estate().timing()), now));
+                        estate.key(), estate.quorum().quorum(estate.estate().timing()), now));
     }
 
     private CourseMemory follow(EstateKey key, Quorum quorum, Instant now) {
@@ -120,7 +120,7 @@ class EstateSights {
         return course;
     }
 
-    private CityLine city(EstateRuntime estate, City city, Snapshot seen, Availability availability, Instant now) {
+    private CityLine city(EstateState estate, City city, Snapshot seen, Availability availability, Instant now) {
         boolean silent = seen.quorum() instanceof Quorum.Unreachable;
         // A dead city's last heartbeat stays at the quorum until its lease expires.
         boolean outlived = availability.writes() == Availability.Writes.PRIMARY_SILENT
@@ -157,7 +157,7 @@ class EstateSights {
     }
 
     /** While the quorum is silent the other cities may have elected another, of which nothing is heard here. */
-    private static Optional<Primary> primary(Snapshot seen, EstateRuntime estate, Instant now) {
+    private static Optional<Primary> primary(Snapshot seen, EstateState estate, Instant now) {
         return switch (seen.quorum()) {
             case Quorum.Reachable q ->
                 q.holder()

@@ -1,8 +1,8 @@
 package dev.siaga.patroni;
 
 import dev.siaga.adapter.postgres.SettingsClient;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.rules.failover.model.CommitSettings;
 import dev.siaga.rules.failover.model.Member;
@@ -20,14 +20,14 @@ public class CommitSettingsPoll {
     private static final class State {
         private volatile long dueAt;
 
-        State(EstateRuntime estate) {
+        State(EstateState estate) {
             dueAt = estate.clock().nanoTime();
         }
     }
 
     private final PostgresLogins logins;
     private final SettingsClient postgres;
-    private final Remembered<State> states = new Remembered<>(State::new);
+    private final PerEstate<State> states = new PerEstate<>(State::new);
 
     public CommitSettingsPoll(PostgresLogins logins, SettingsClient postgres) {
         this.logins = logins;
@@ -35,32 +35,32 @@ public class CommitSettingsPoll {
     }
 
     /** Commits also wait before a switchover of an asynchronous estate. */
-    public boolean due(EstateRuntime estate) {
+    public boolean due(EstateState estate) {
         return estate.local().postgresSecret().isPresent()
                 && !estate.stopped()
-                && estate.evidence().running(Member.Role.PRIMARY).isPresent()
-                && estate.evidence()
+                && estate.observation().running(Member.Role.PRIMARY).isPresent()
+                && estate.observation()
                         .settings()
                         .flatMap(settings -> settings.awaited().names())
                         .isPresent()
                 && estate.clock().nanoTime() - states.of(estate).dueAt >= 0;
     }
 
-    public void poll(EstateRuntime estate) {
+    public void poll(EstateState estate) {
         Optional<String> secret = estate.local().postgresSecret();
-        Optional<Member.Running> primary = estate.evidence().running(Member.Role.PRIMARY);
+        Optional<Member.Running> primary = estate.observation().running(Member.Role.PRIMARY);
         if (secret.isEmpty() || primary.isEmpty()) {
             return;
         }
         CommitSettings answer = read(estate, secret.get(), primary.get());
-        if (estate.streams().commits().polled(primary.get().name(), answer)) {
-            estate.looks().hurry();
+        if (estate.replication().commits().polled(primary.get().name(), answer)) {
+            estate.members().hurry();
         }
         states.of(estate).dueAt =
                 estate.clock().nanoTime() + (answer instanceof CommitSettings.Read ? EVERY : AFTER_FAILURE).toNanos();
     }
 
-    private CommitSettings read(EstateRuntime estate, String secret, Member.Running primary) {
+    private CommitSettings read(EstateState estate, String secret, Member.Running primary) {
 
         try {
             return postgres.read(primary.address(), logins.port(estate, primary), logins.login(estate, secret));

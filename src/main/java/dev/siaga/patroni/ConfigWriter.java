@@ -5,7 +5,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.PatroniMember;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +13,8 @@ import java.util.Optional;
 /** Changes of a city's Patroni configuration, on whichever way its maker leaves open. Each answers what stood in the way. */
 record ConfigWriter(PatroniClient patroni, PatroniMembers members, OperatorResource resources) {
     /** What was told since the last look began isn't told again: only the next look shows it. */
-    Optional<String> make(EstateRuntime estate, ConfigPatch patch) {
-        if (estate.looks().changes().madeSince(estate.evidence(), patch)) {
+    Optional<String> make(EstateState estate, ConfigPatch patch) {
+        if (estate.members().changes().madeSince(estate.observation(), patch)) {
             return Optional.empty();
         }
         Optional<String> obstacle = resources
@@ -22,13 +22,13 @@ record ConfigWriter(PatroniClient patroni, PatroniMembers members, OperatorResou
                 .map(maker -> resources.change(estate.local(), maker, patch.document()))
                 .orElseGet(() -> ask(estate, patch));
         if (obstacle.isEmpty()) {
-            estate.looks().changes().made(patch);
+            estate.members().changes().made(patch);
         }
         return obstacle;
     }
 
     /** Any member can change the configuration; the first that does is enough. */
-    private Optional<String> ask(EstateRuntime estate, ConfigPatch patch) {
+    private Optional<String> ask(EstateState estate, ConfigPatch patch) {
         List<String> refusals = new ArrayList<>();
         for (PatroniMember member : members.reachable(estate)) {
             switch (patroni.patch(member, patch)) {
@@ -45,7 +45,7 @@ record ConfigWriter(PatroniClient patroni, PatroniMembers members, OperatorResou
     }
 
     /** The member goes through its loop at once. */
-    Optional<String> wake(EstateRuntime estate, String member) {
+    Optional<String> wake(EstateState estate, String member) {
         return members.member(estate.local(), member).filter(this::wake).isPresent()
                 ? Optional.empty()
                 : Optional.of("Patroni doesn't answer at " + member + ": nobody can say what this city has");

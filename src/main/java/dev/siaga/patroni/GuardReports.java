@@ -3,7 +3,7 @@ package dev.siaga.patroni;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.GuardReport.WalCopy;
 import dev.siaga.api.v1alpha1.KeptCopy;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.quorum.Moves;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.PrimaryChange;
@@ -16,17 +16,17 @@ import java.util.Optional;
 
 /** Takes what the members' guards report: rewinds that wait, copies of WAL, and the transactions in them. */
 record GuardReports(PatroniMembers members, Moves moves) {
-    void read(EstateRuntime estate) {
+    void read(EstateState estate) {
         List<Storage.WaitingRewind> waiting = new ArrayList<>();
         for (Pod pod : members.pods(estate.local()).orElse(List.of())) {
             String member = pod.getMetadata().getName();
             GuardReport.waiting(member, pod.getMetadata().getAnnotations()).ifPresent(waiting::add);
             GuardReport.copies(pod.getMetadata().getAnnotations()).forEach(copy -> kept(estate, member, copy));
         }
-        estate.affairs().storage().waiting(waiting);
+        estate.health().storage().waiting(waiting);
     }
 
-    private void kept(EstateRuntime estate, String member, WalCopy copy) {
+    private void kept(EstateState estate, String member, WalCopy copy) {
         Optional<TimelineHistory> timelines = estate.reading().epoch().map(EpochRecord::timelines);
         if (timelines.isEmpty()) {
             return;
@@ -35,7 +35,7 @@ record GuardReports(PatroniMembers members, Moves moves) {
                 .filter(branch -> branch.parent() == copy.forkTimeline()
                         && branch.begunAt().equals(copy.fork()))
                 .findFirst();
-        estate.affairs()
+        estate.health()
                 .storage()
                 .kept(new KeptCopy(
                         KeptCopy.WAL,
@@ -59,7 +59,7 @@ record GuardReports(PatroniMembers members, Moves moves) {
     }
 
     /** Each member reports what it had, and the old primary had most. */
-    private void report(EstateRuntime estate, long epoch, PrimaryChange.Transactions lost) {
+    private void report(EstateState estate, long epoch, PrimaryChange.Transactions lost) {
         boolean news = estate.reading().moves().stream()
                 .filter(move -> move.epoch() == epoch && move.from().equals(Optional.of(estate.self())))
                 .anyMatch(move -> move.transactions()

@@ -1,8 +1,8 @@
 package dev.siaga.patroni;
 
 import dev.siaga.adapter.patroni.MemberRecord;
-import dev.siaga.estate.CloseLook;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.FullPoll;
 import dev.siaga.patroni.MemberPoller.Result;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
@@ -20,11 +20,11 @@ import java.util.Optional;
  * What a look at a city at rest needs. Its leader alone is asked whether it goes on, with the same members behind it: the others' Pods are watched, and Patroni
  * writes into them what they are. Whatever is new is looked at closely.
  */
-record LeaderPoll(CloseLook by, Observation.Observed before, Member.Running leader, Pod pod) {
+record LeaderPoll(FullPoll by, Observation.Observed before, Member.Running leader, Pod pod) {
 
     /** Empty where all members have to be asked. */
-    static Optional<LeaderPoll> enough(EstateRuntime estate, List<Pod> pods, Instant at) {
-        Optional<CloseLook> by = estate.looks().close().filter(look -> alike(look.pods(), pods));
+    static Optional<LeaderPoll> enough(EstateState estate, List<Pod> pods, Instant at) {
+        Optional<FullPoll> by = estate.members().close().filter(look -> alike(look.pods(), pods));
         if (by.isEmpty()) {
             return Optional.empty();
         }

@@ -3,8 +3,8 @@ package dev.siaga.patroni;
 import dev.siaga.adapter.patroni.MemberStatus;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.postgres.SettingsClient;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Member;
@@ -34,11 +34,11 @@ public class LogicalConsumers {
     private final PatroniAnnotations notes;
     private final PostgresLogins logins;
     private final SettingsClient postgres;
-    private final Remembered<AtomicLong> dueAt =
-            new Remembered<>(estate -> new AtomicLong(estate.clock().nanoTime()));
+    private final PerEstate<AtomicLong> dueAt =
+            new PerEstate<>(estate -> new AtomicLong(estate.clock().nanoTime()));
 
     /** When the switchover began for which they were last ended. */
-    private final Remembered<AtomicReference<Instant>> endedFor = new Remembered<>(_ -> new AtomicReference<>());
+    private final PerEstate<AtomicReference<Instant>> endedFor = new PerEstate<>(_ -> new AtomicReference<>());
 
     public LogicalConsumers(PatroniAnnotations notes, PostgresLogins logins, SettingsClient postgres) {
         this.notes = notes;
@@ -47,7 +47,7 @@ public class LogicalConsumers {
     }
 
     /** The application names of those that a switchover has to wait for. This asks nobody. */
-    static Set<String> lasting(EstateRuntime estate, List<Pod> pods, MemberStatus primary) {
+    static Set<String> lasting(EstateState estate, List<Pod> pods, MemberStatus primary) {
         List<String> leaders = estate.reading().beacons().values().stream()
                 .filter(heartbeat -> !heartbeat.city().equals(estate.self()))
                 .flatMap(heartbeat -> heartbeat.leader().stream())
@@ -56,7 +56,7 @@ public class LogicalConsumers {
                         leaders.stream(),
                         pods.stream().map(pod -> pod.getMetadata().getName()))
                 .collect(Collectors.toSet());
-        return estate.streams()
+        return estate.replication()
                 .consumers()
                 .among(
                         primary.replication(),
@@ -64,25 +64,25 @@ public class LogicalConsumers {
                         leaders.size() == estate.estate().cities().size() - 1);
     }
 
-    boolean due(EstateRuntime estate) {
-        return estate.streams().consumers().suspects()
+    boolean due(EstateState estate) {
+        return estate.replication().consumers().suspects()
                 && !estate.stopped()
-                && estate.evidence().running(Member.Role.PRIMARY).isPresent()
+                && estate.observation().running(Member.Role.PRIMARY).isPresent()
                 && estate.clock().nanoTime() - dueAt.of(estate).get() >= 0;
     }
 
-    void poll(EstateRuntime estate) {
+    void poll(EstateState estate) {
         dueAt.of(estate).set(estate.clock().nanoTime() + EVERY.toNanos());
-        estate.streams().consumers().found(possible(estate) ? beyondTheLogin(estate) : _ -> false);
+        estate.replication().consumers().found(possible(estate) ? beyondTheLogin(estate) : _ -> false);
     }
 
-    private boolean possible(EstateRuntime estate) {
+    private boolean possible(EstateState estate) {
         return notes.configuration(estate.local())
                 .filter(PatroniConfig::decodesLogically)
                 .isPresent();
     }
 
-    private Predicate<String> beyondTheLogin(EstateRuntime estate) {
+    private Predicate<String> beyondTheLogin(EstateState estate) {
         try {
             return ask(estate, postgres::lastingConsumers)
                     .<Predicate<String>>map(names -> names::contains)
@@ -93,7 +93,7 @@ public class LogicalConsumers {
     }
 
     /** Called just before a primary is demoted. In a switchover it ends them once, and from then on until the shutdown. */
-    void end(EstateRuntime estate) {
+    void end(EstateState estate) {
         Optional<Instant> began = estate.reading()
                 .heldBy(estate.self())
                 .flatMap(EpochRecord::handover)
@@ -114,7 +114,7 @@ public class LogicalConsumers {
         }
     }
 
-    private static void warn(EstateRuntime estate, String why) {
+    private static void warn(EstateState estate, String why) {
         LOG.warnf(
                 "estate=%s logical consumers aren't ended, so they may hold up the switchover: %s", estate.key(), why);
     }
@@ -124,10 +124,10 @@ public class LogicalConsumers {
     }
 
     /** Empty without a login or a primary. */
-    private <T> Optional<T> ask(EstateRuntime estate, Question<T> question) {
+    private <T> Optional<T> ask(EstateState estate, Question<T> question) {
         return estate.local()
                 .postgresSecret()
-                .flatMap(secret -> estate.evidence()
+                .flatMap(secret -> estate.observation()
                         .running(Member.Role.PRIMARY)
                         .flatMap(primary -> question.to(
                                 primary.address(), logins.port(estate, primary), logins.login(estate, secret))));

@@ -3,7 +3,7 @@ package dev.siaga.patroni;
 import dev.siaga.adapter.patroni.PatroniAnswer;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniMember;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
@@ -16,8 +16,8 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniAnnota
     private static final int LOOPS = 2;
 
     /** Makes it the leader of a standby city. */
-    Optional<String> lead(EstateRuntime estate, String name) {
-        Timing.LockTiming timing = estate.evidence()
+    Optional<String> lead(EstateState estate, String name) {
+        Timing.LockTiming timing = estate.observation()
                 .settings()
                 .map(Observation.Settings::timing)
                 .orElseGet(() -> estate.estate().timing().lock());
@@ -29,24 +29,24 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniAnnota
     }
 
     /** Has it cloned again. */
-    Optional<String> reinitialize(EstateRuntime estate, String name) {
+    Optional<String> reinitialize(EstateState estate, String name) {
         return cloned(estate, name, order(estate, name, patroni::reinitialize));
     }
 
     /** Remembers the clone, unless something stood in its way. */
-    static Optional<String> cloned(EstateRuntime estate, String name, Optional<String> obstacle) {
+    static Optional<String> cloned(EstateState estate, String name, Optional<String> obstacle) {
         if (obstacle.isEmpty()) {
-            estate.looks().starts().cloned(name);
-            estate.streams().stalls().cloned(name);
+            estate.members().starts().cloned(name);
+            estate.replication().stalls().cloned(name);
         }
         return obstacle;
     }
 
     /** Has its database restarted, unless it leads by now. */
-    Optional<String> restart(EstateRuntime estate, String name) {
+    Optional<String> restart(EstateState estate, String name) {
         Optional<String> obstacle = order(estate, name, member -> underWay(patroni.restartReplica(member)));
         if (obstacle.isEmpty()) {
-            estate.streams().detours().restarted(name);
+            estate.replication().detours().restarted(name);
         }
         return obstacle;
     }
@@ -59,7 +59,7 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniAnnota
     }
 
     private Optional<String> order(
-            EstateRuntime estate, String name, Function<PatroniMember, PatroniAnswer<Boolean>> order) {
+            EstateState estate, String name, Function<PatroniMember, PatroniAnswer<Boolean>> order) {
         Optional<PatroniMember> member = members.member(estate.local(), name);
         return member.isEmpty() ? Optional.of(name + " is gone") : obstacle(order.apply(member.get()));
     }

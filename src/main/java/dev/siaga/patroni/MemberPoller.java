@@ -10,7 +10,7 @@ import dev.siaga.adapter.patroni.PatroniTraits;
 import dev.siaga.adapter.patroni.Role;
 import dev.siaga.city.Containers;
 import dev.siaga.engine.Polls;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.PromotionSight;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Lsn;
@@ -59,7 +59,7 @@ final class MemberPoller {
         }
     }
 
-    Result ask(EstateRuntime estate, List<Pod> pods, Pod pod) {
+    Result ask(EstateState estate, List<Pod> pods, Pod pod) {
         BooleanSupplier stalled = estate.clock().stallsWithin(patroni.timeout());
         var olderData = Polls.olderDataCheck(estate);
         Result look = look(estate, pods, pod);
@@ -67,7 +67,7 @@ final class MemberPoller {
         return look.startedAsSaidBy(pod, stalled.getAsBoolean());
     }
 
-    private Result look(EstateRuntime estate, List<Pod> pods, Pod pod) {
+    private Result look(EstateState estate, List<Pod> pods, Pod pod) {
         String name = pod.getMetadata().getName();
         if (Containers.stopped(pod)) {
             return Result.of(new Member.Gone(name));
@@ -77,7 +77,7 @@ final class MemberPoller {
                 .orElseGet(() -> Result.of(new Member.Silent(name, "the Pod has no address yet")));
     }
 
-    private Result look(EstateRuntime estate, List<Pod> pods, Pod pod, PatroniMember member) {
+    private Result look(EstateState estate, List<Pod> pods, Pod pod, PatroniMember member) {
         String name = pod.getMetadata().getName();
         Instant before = estate.clock().now();
         return switch (own(estate, name, patroni.status(member))) {
@@ -102,18 +102,18 @@ final class MemberPoller {
 
     /** What another Patroni says at a member's address is no answer of that member. */
     private static PatroniAnswer<MemberStatus> own(
-            EstateRuntime estate, String name, PatroniAnswer<MemberStatus> answer) {
+            EstateState estate, String name, PatroniAnswer<MemberStatus> answer) {
         if (!(answer instanceof PatroniAnswer.Answered<MemberStatus>(MemberStatus status))) {
             return answer;
         }
         PatroniIdentity who = status.patroni();
         boolean itself = who.is(estate.local().scope(), name);
-        estate.looks().strangers().answered(name, itself);
+        estate.members().strangers().answered(name, itself);
         if (itself) {
-            estate.looks().starts().replay().answered(name, status);
+            estate.members().starts().replay().answered(name, status);
         }
         if (itself && status.received().isPresent() && !status.streams()) {
-            estate.streams().stalls().restores(status.restores());
+            estate.replication().stalls().restores(status.restores());
         }
         return itself
                 ? answer
@@ -122,7 +122,7 @@ final class MemberPoller {
     }
 
     /** Where this city has or had primacy, a member in recovery may be on its way to become primary: it is believed only after a second question. */
-    private Member doubted(EstateRuntime estate, PatroniMember address, Member seen) {
+    private Member doubted(EstateState estate, PatroniMember address, Member seen) {
         if (!(estate.permit() instanceof Permit.Primary)) {
             return seen;
         }
@@ -148,7 +148,7 @@ final class MemberPoller {
 
     /** A running PostgreSQL whose role Patroni doesn't name may be writing: it counts as silent. */
     private static Member member(
-            EstateRuntime estate, String name, List<Pod> pods, PatroniMember member, MemberStatus status) {
+            EstateState estate, String name, List<Pod> pods, PatroniMember member, MemberStatus status) {
         Optional<Member.Role> role = switch (status.role()) {
             case PRIMARY -> Optional.of(Member.Role.PRIMARY);
             case STANDBY_LEADER -> Optional.of(Member.Role.STANDBY_LEADER);

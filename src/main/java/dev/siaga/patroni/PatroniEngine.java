@@ -5,7 +5,7 @@ import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.wire.Validity;
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Order;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Check;
 import dev.siaga.quorum.Moves;
@@ -62,12 +62,12 @@ public class PatroniEngine implements Engine {
     }
 
     @Override
-    public void poll(EstateRuntime estate) {
+    public void poll(EstateState estate) {
         poller.poll(estate);
     }
 
     @Override
-    public boolean pollCanWait(EstateRuntime estate) {
+    public boolean pollCanWait(EstateState estate) {
         return poller.canWait(estate);
     }
 
@@ -77,7 +77,7 @@ public class PatroniEngine implements Engine {
     }
 
     @Override
-    public Optional<String> execute(EstateRuntime estate, Order order) {
+    public Optional<String> execute(EstateState estate, Order order) {
         return orders.execute(estate, order);
     }
 
@@ -102,28 +102,28 @@ public class PatroniEngine implements Engine {
     }
 
     @Override
-    public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean copy) {
+    public Storage.Inspection inspect(EstateState estate, Discard discard, boolean copy) {
         return inspector.inspect(estate, discard, copy);
     }
 
     @Override
-    public void readCopies(EstateRuntime estate) {
+    public void readCopies(EstateState estate) {
         guards.read(estate);
     }
 
     @Override
-    public void expireCopies(EstateRuntime estate) {
+    public void expireCopies(EstateState estate) {
         inspector.expire(estate);
     }
 
     @Override
-    public Divergence refine(EstateRuntime estate, Divergence shown) {
+    public Divergence refine(EstateState estate, Divergence shown) {
         return WalEndTags.exact(
-                shown, estate.evidence().furthest().map(Member.Running::name), WalEndTags.of(members, estate));
+                shown, estate.observation().furthest().map(Member.Running::name), WalEndTags.of(members, estate));
     }
 
     @Override
-    public Optional<Divergence> divergenceAt(EstateRuntime estate, TimelineHistory.Branch fork, Set<String> names) {
+    public Optional<Divergence> divergenceAt(EstateState estate, TimelineHistory.Branch fork, Set<String> names) {
         var tags = WalEndTags.of(members, estate);
         return WalEndTags.byTags(
                 fork,

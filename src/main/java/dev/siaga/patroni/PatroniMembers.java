@@ -9,7 +9,7 @@ import dev.siaga.city.Membership;
 import dev.siaga.city.PodSelection;
 import dev.siaga.estate.EstateFollower;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.operator.Purpose;
@@ -150,14 +150,15 @@ public class PatroniMembers implements EstateFollower {
      * The members that can speak for their cluster, the silent ones last. A Pod without a running container is left
      * out, as is one at whose address another Patroni answered: a change would reach somebody else's cluster.
      */
-    public List<PatroniMember> reachable(EstateRuntime estate, List<Pod> pods) {
-        Set<String> silent = estate.evidence().members().stream()
+    public List<PatroniMember> reachable(EstateState estate, List<Pod> pods) {
+        Set<String> silent = estate.observation().members().stream()
                 .filter(Member.Silent.class::isInstance)
                 .map(Member::name)
                 .collect(Collectors.toSet());
         return pods.stream()
                 .filter(pod -> !Containers.stopped(pod))
-                .filter(pod -> !estate.looks().strangers().at(pod.getMetadata().getName()))
+                .filter(pod ->
+                        !estate.members().strangers().at(pod.getMetadata().getName()))
                 .sorted(Comparator.comparing(
                         pod -> silent.contains(pod.getMetadata().getName())))
                 .flatMap(pod -> member(estate.local(), pod).stream())
@@ -165,7 +166,7 @@ public class PatroniMembers implements EstateFollower {
     }
 
     /** The same, of the Pods as they are now. */
-    public List<PatroniMember> reachable(EstateRuntime estate) {
+    public List<PatroniMember> reachable(EstateState estate) {
         return reachable(estate, pods(estate.local()).orElse(List.of()));
     }
 

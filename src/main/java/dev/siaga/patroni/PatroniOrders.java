@@ -4,7 +4,7 @@ import dev.siaga.adapter.patroni.ConfigPatch;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.engine.Order;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
@@ -41,12 +41,12 @@ public class PatroniOrders {
         this.single = new MemberOrders(patroni, members, notes);
     }
 
-    Optional<String> execute(EstateRuntime estate, Order order) {
+    Optional<String> execute(EstateState estate, Order order) {
         return switch (order) {
             case Order.Promote _ -> changeRole(estate, ConfigPatch.promote());
             case Order.PublishPrimary _ -> done(() -> publishPrimary(estate));
             case Order.StopPrimary _ ->
-                done(() -> estate.evidence()
+                done(() -> estate.observation()
                         .running(Member.Role.PRIMARY)
                         .ifPresent(primary -> changes.wake(estate, primary.name())));
             case Order.ReleaseLeaderLock _ -> done(() -> releaseLeaderLock(estate));
@@ -80,22 +80,24 @@ public class PatroniOrders {
     }
 
     /** A city that changes its role must accept writes when it is primary the next time. */
-    private Optional<String> changeRole(EstateRuntime estate, ConfigPatch change) {
-        boolean closed = estate.evidence()
+    private Optional<String> changeRole(EstateState estate, ConfigPatch change) {
+        boolean closed = estate.observation()
                 .settings()
                 .filter(Observation.Settings::marked)
                 .isPresent();
         return changes.make(estate, closed ? change.and(openWrites(estate)) : change);
     }
 
-    private static ConfigPatch openWrites(EstateRuntime estate) {
-        return ConfigPatch.openWrites(
-                estate.evidence().settings().map(Observation.Settings::writes).orElse(Observation.Writes.OPEN));
+    private static ConfigPatch openWrites(EstateState estate) {
+        return ConfigPatch.openWrites(estate.observation()
+                .settings()
+                .map(Observation.Settings::writes)
+                .orElse(Observation.Writes.OPEN));
     }
 
     /** Clients find a new primary by its Pod's label. Patroni writes that in its next loop, so that loop is started now. */
-    private void publishPrimary(EstateRuntime estate) {
-        Observation seen = estate.evidence();
+    private void publishPrimary(EstateState estate) {
+        Observation seen = estate.observation();
         seen.running(Member.Role.PRIMARY)
                 .or(() -> seen.running(Member.Role.PROMOTING))
                 .flatMap(primary -> members.pod(estate.local(), primary.name()))
@@ -108,8 +110,8 @@ public class PatroniOrders {
      * Patroni would wait for the old leader's {@code ttl}. This is safe only if every member was seen in recovery while the
      * API server already refused the lock to all others: then a released lock is the same as an expired one.
      */
-    private void releaseLeaderLock(EstateRuntime estate) {
-        if (estate.evidence() instanceof Observation.Observed seen && seen.certainlyReadOnly() && seen.unpaused()) {
+    private void releaseLeaderLock(EstateState estate) {
+        if (estate.observation() instanceof Observation.Observed seen && seen.certainlyReadOnly() && seen.unpaused()) {
             estate.permitSight().onlyLeader(seen.at()).ifPresent(member -> notes.unlockFor(estate.local(), member));
             // A member that was refused the lock would try again only in its next loop.
             if (seen.leaderless() && estate.permit() instanceof Permit.Primary permit) {

@@ -10,8 +10,8 @@ import dev.siaga.city.ApiRoad;
 import dev.siaga.city.CityNodes;
 import dev.siaga.engine.MemberProbes;
 import dev.siaga.engine.Polls;
-import dev.siaga.estate.CloseLook;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.FullPoll;
 import dev.siaga.patroni.MemberPoller.Result;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Member;
@@ -84,23 +84,23 @@ public class PatroniPoller {
     }
 
     /** Whether a look would ask nobody now. It never waits. */
-    public boolean canWait(EstateRuntime estate) {
+    public boolean canWait(EstateState estate) {
         return members.pods(estate.local())
                         .flatMap(pods ->
                                 LeaderPoll.enough(estate, pods, estate.clock().now()))
                         .isPresent()
-                && estate.looks().rests();
+                && estate.members().rests();
     }
 
     /** Nothing was seen while it isn't known which members there are. */
-    public void poll(EstateRuntime estate) {
+    public void poll(EstateState estate) {
         Instant at = estate.clock().now();
-        long number = estate.looks().begin();
+        long number = estate.members().begin();
         members.pods(estate.local())
                 .ifPresent(pods -> LeaderPoll.enough(estate, pods, at)
                         .ifPresentOrElse(
                                 glance -> {
-                                    if (!estate.looks().rests()) {
+                                    if (!estate.members().rests()) {
                                         poll(estate, pods, glance, at, number);
                                     }
                                 },
@@ -108,7 +108,7 @@ public class PatroniPoller {
     }
 
     /** The configuration says how long the fence takes, which the next renewal tells others. */
-    private void poll(EstateRuntime estate, List<Pod> pods, LeaderPoll glance, Instant at, long number) {
+    private void poll(EstateState estate, List<Pod> pods, LeaderPoll glance, Instant at, long number) {
         Optional<Future<Optional<PatroniConfig>>> configured = members.member(estate.local(), glance.pod())
                 .map(leader -> threads.submit(() -> patroni.config(leader).asOptional()));
         Result leader = answer(threads.submit(() -> question.ask(estate, pods, glance.pod())), glance.pod());
@@ -122,22 +122,22 @@ public class PatroniPoller {
             pollAll(estate, pods, Optional.of(leader).filter(poll -> poll.member() instanceof Member.Silent), number);
             return;
         }
-        if (!estate.looks().newest(number)) {
+        if (!estate.members().newest(number)) {
             return;
         }
-        estate.looks().primaryMissing(true);
-        estate.looks().glanced(glance.by());
+        estate.members().primaryMissing(true);
+        estate.members().glanced(glance.by());
         estate.observed(seen.get());
-        nodes.placement(estate.local(), pods, seen.get().members()).ifPresent(estate.affairs()::placed);
+        nodes.placement(estate.local(), pods, seen.get().members()).ifPresent(estate.health()::placed);
     }
 
     /** @param silent the leader, if it has just been asked and didn't answer: nobody waits for it a second time */
-    private void pollAll(EstateRuntime estate, List<Pod> pods, Optional<Result> silent, long number) {
+    private void pollAll(EstateState estate, List<Pod> pods, Optional<Result> silent, long number) {
         long began = estate.clock().nanoTime();
         Instant at = estate.clock().now();
         Optional<Maker> maker = members.maker(estate.local());
-        estate.affairs().madeBy(maker);
-        estate.looks()
+        estate.health().madeBy(maker);
+        estate.members()
                 .probed(pods.stream()
                         .map(pod -> MemberProbes.of(pod, estate.local().port()))
                         .toList());
@@ -148,23 +148,23 @@ public class PatroniPoller {
         Optional<Observation.Settings> settings = answers.configured()
                 .map(s -> maker.filter(m -> m.moves() != Maker.Moves.BY_PATRONI).isPresent() ? s.awaitingByOthers() : s)
                 .map(c -> c.measured(MemberSummary.skew(looks), MemberSummary.oldestVersion(looks)));
-        if (!estate.looks().newest(number)) {
+        if (!estate.members().newest(number)) {
             return;
         }
 
         Observation.Observed observation =
                 new Observation.Observed(at, seen, settings, Polls.primaryMissing(estate, seen));
         estate.observed(observation);
-        estate.looks().lookedClosely(answers.configured().map(known -> new CloseLook(began, pods, known)));
+        estate.members().lookedClosely(answers.configured().map(known -> new FullPoll(began, pods, known)));
         followTimeline(estate, observation);
-        nodes.placement(estate.local(), pods, seen).ifPresent(estate.affairs()::placed);
+        nodes.placement(estate.local(), pods, seen).ifPresent(estate.health()::placed);
     }
 
     /** It matters only while Siaga chooses between the replicas of a city whose commits wait. */
-    private List<Member> inSwitchover(EstateRuntime estate, List<Member> seen) {
+    private List<Member> inSwitchover(EstateState estate, List<Member> seen) {
         boolean chooses = estate.permit() instanceof Permit.Primary
                 && estate.estate().commits().synchronous()
-                && !estate.evidence().standsBy()
+                && !estate.observation().standsBy()
                 && seen.stream().noneMatch(Member::seenUp)
                 && seen.stream()
                                 .filter(member -> member.running(Member.Role.REPLICA))
@@ -177,8 +177,8 @@ public class PatroniPoller {
                 : seen;
     }
 
-    private Answers ask(EstateRuntime estate, List<Pod> pods, Optional<Result> silent) {
-        long strangers = estate.looks().strangers().met();
+    private Answers ask(EstateState estate, List<Pod> pods, Optional<Result> silent) {
+        long strangers = estate.members().strangers().met();
         boolean stays = staysOnStandby(estate);
         boolean promotes = !stays && promotes(estate);
         Future<Optional<Observation.Settings>> asked = stays || promotes
@@ -191,25 +191,25 @@ public class PatroniPoller {
         List<Result> last = again ? looks(estate, pods, silent) : looks;
         // A configuration doesn't say whose it is. A stranger that was met just now may have told it.
         return new Answers(
-                last, configured.filter(_ -> estate.looks().strangers().met() == strangers));
+                last, configured.filter(_ -> estate.members().strangers().met() == strangers));
     }
 
     /** In a planned move nobody can take back what the last look has shown. So all can be asked at once: while no city writes, each question counts. */
-    private static boolean staysOnStandby(EstateRuntime estate) {
-        return estate.evidence() instanceof Observation.Observed last
+    private static boolean staysOnStandby(EstateState estate) {
+        return estate.observation() instanceof Observation.Observed last
                 && last.standsBy()
                 && estate.permitSight().keptOnStandby(last.at());
     }
 
     /** Until the city's new primary is seen, no client is led to it: so here, too, all are asked at once. Where a standby configuration shows after all, the members are asked again. */
-    private static boolean promotes(EstateRuntime estate) {
+    private static boolean promotes(EstateState estate) {
         return estate.permit() instanceof Permit.Primary held
                 && held.handing().isEmpty()
-                && estate.evidence().running(Member.Role.PRIMARY).isEmpty();
+                && estate.observation().running(Member.Role.PRIMARY).isEmpty();
     }
 
     /** All members are asked at once and the first answer counts: one that is frozen must not hold up the look. */
-    private Optional<Observation.Settings> settings(EstateRuntime estate, List<Pod> pods) {
+    private Optional<Observation.Settings> settings(EstateState estate, List<Pod> pods) {
         CompletionService<Optional<PatroniConfig>> answers = new ExecutorCompletionService<>(threads);
         List<PatroniMember> all = members.reachable(estate, pods);
         all.forEach(member -> answers.submit(() -> patroni.config(member).asOptional()));
@@ -261,7 +261,7 @@ public class PatroniPoller {
                 config.awaited());
     }
 
-    private List<Result> looks(EstateRuntime estate, List<Pod> pods, Optional<Result> silent) {
+    private List<Result> looks(EstateState estate, List<Pod> pods, Optional<Result> silent) {
         List<Future<Result>> asked = pods.stream()
                 .map(pod -> silent.filter(poll ->
                                 poll.member().name().equals(pod.getMetadata().getName()))
@@ -290,7 +290,7 @@ public class PatroniPoller {
     }
 
     /** Where a primary's timeline began is asked until it is told, once for each timeline; the first one began nowhere. */
-    private void followTimeline(EstateRuntime estate, Observation.Observed seen) {
+    private void followTimeline(EstateState estate, Observation.Observed seen) {
         Optional<Member.Running> primary = seen.running(Member.Role.PRIMARY);
         if (primary.isEmpty()) {
             estate.timeline().forget();

@@ -2,8 +2,8 @@ package dev.siaga.patroni;
 
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.postgres.SettingsClient;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.operator.Purpose;
 import dev.siaga.rules.failover.model.Member;
@@ -24,14 +24,14 @@ public class PostgresLogins {
 
     private final KubernetesClient client;
     private final PatroniMembers members;
-    private final Remembered<AtomicReference<KnownLogin>> logins = new Remembered<>(_ -> new AtomicReference<>());
+    private final PerEstate<AtomicReference<KnownLogin>> logins = new PerEstate<>(_ -> new AtomicReference<>());
 
     public PostgresLogins(KubernetesClient client, PatroniMembers members) {
         this.client = client;
         this.members = members;
     }
 
-    int port(EstateRuntime estate, Member.Running member) {
+    int port(EstateState estate, Member.Running member) {
         return members.pod(estate.local(), member.name())
                 .map(pod -> MemberRecord.databasePort(pod.getMetadata().getAnnotations())
                         .orElse(USUAL_PORT))
@@ -39,7 +39,7 @@ public class PostgresLogins {
     }
 
     /** While the API server is away, the login from before stays in use. */
-    SettingsClient.Login login(EstateRuntime estate, String secret) {
+    SettingsClient.Login login(EstateState estate, String secret) {
         AtomicReference<KnownLogin> state = logins.of(estate);
         long now = estate.clock().nanoTime();
         Optional<KnownLogin> known =

@@ -1,8 +1,8 @@
 package dev.siaga.patroni;
 
 import dev.siaga.adapter.patroni.ConfigPatch;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.StreamSight;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.ReplicationTracker;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Member;
 import java.time.Duration;
@@ -22,32 +22,35 @@ record ReloadBarrier(ConfigWriter changes, PatroniAnnotations notes) {
             .toList();
 
     /** Patroni does at once what it is told, and nobody can see that: but two loops later it certainly has. They are waited for here, since writes are waiting. */
-    Optional<String> certain(EstateRuntime estate) {
+    Optional<String> certain(EstateState estate) {
         Optional<String> leader =
-                estate.evidence().running(Member.Role.STANDBY_LEADER).map(Member.Running::name);
+                estate.observation().running(Member.Role.STANDBY_LEADER).map(Member.Running::name);
         if (leader.isEmpty()) {
             return Optional.of("this city has no standby leader, so its WAL position is unknown");
         }
-        Optional<String> refusal = estate.streams().silent(estate.evidence()) ? Optional.empty() : silence(estate);
+        Optional<String> refusal =
+                estate.replication().silent(estate.observation()) ? Optional.empty() : silence(estate);
         return refusal.or(() ->
-                loops(estate, leader.get(), lock -> estate.streams().turned(leader.get(), lock)));
+                loops(estate, leader.get(), lock -> estate.replication().turned(leader.get(), lock)));
     }
 
     /**
      * A planned move begins when commits certainly wait for the successor. Patroni's loops show that long before its
      * fence grace has passed.
      */
-    Optional<String> named(EstateRuntime estate) {
+    Optional<String> named(EstateState estate) {
         Optional<String> primary =
-                estate.evidence().running(Member.Role.PRIMARY).map(Member.Running::name);
+                estate.observation().running(Member.Role.PRIMARY).map(Member.Running::name);
         boolean due = estate.estate().commits().synchronous()
                 && estate.snapshot(estate.clock().now()).streams().settled().isEmpty();
         return primary.filter(_ -> due)
-                .flatMap(name -> loops(estate, name, lock -> estate.streams().named(name, lock)));
+                .flatMap(
+                        name -> loops(estate, name, lock -> estate.replication().named(name, lock)));
     }
 
     /** Has Patroni make one loop after the other, until enough are counted. */
-    private Optional<String> loops(EstateRuntime estate, String leader, Function<Object, StreamSight.Loops> count) {
+    private Optional<String> loops(
+            EstateState estate, String leader, Function<Object, ReplicationTracker.Loops> count) {
         Optional<String> refusal = Optional.empty();
         int pauses = 0;
         for (int look = 0; look < LOOKS && pauses < PAUSES.size() && refusal.isEmpty(); look++) {
@@ -55,7 +58,7 @@ record ReloadBarrier(ConfigWriter changes, PatroniAnnotations notes) {
             if (lock.isEmpty()) {
                 return Optional.of("Patroni's lock can't be read");
             }
-            StreamSight.Loops loops = count.apply(lock.get());
+            ReplicationTracker.Loops loops = count.apply(lock.get());
             if (loops.enough()) {
                 return Optional.empty();
             }
@@ -71,12 +74,12 @@ record ReloadBarrier(ConfigWriter changes, PatroniAnnotations notes) {
     }
 
     /** Only tells Patroni: nothing is certain by that. */
-    Optional<String> silence(EstateRuntime estate) {
+    Optional<String> silence(EstateState estate) {
         Estate.Upstream nowhere = Estate.Upstream.NOWHERE;
         Optional<String> refusal =
                 changes.make(estate, ConfigPatch.follow(nowhere.host(), nowhere.port(), Optional.empty()));
         if (refusal.isEmpty()) {
-            estate.streams().silenced();
+            estate.replication().silenced();
         }
         return refusal;
     }

@@ -3,7 +3,7 @@ package dev.siaga.patroni;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.postgres.Listening;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -27,7 +27,7 @@ public final class ShutdownProbe {
     }
 
     /** The member as what it is. Where its database was never reached a refusal proves nothing: it may be a firewall's. */
-    Member judged(EstateRuntime estate, Pod pod, PatroniMember address, Member seen) {
+    Member judged(EstateState estate, Pod pod, PatroniMember address, Member seen) {
         boolean hands =
                 estate.permit() instanceof Permit.Primary held && held.handing().isPresent();
         return switch (seen) {

@@ -6,7 +6,7 @@ import dev.siaga.adapter.patroni.Retention;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.city.Watcher;
 import dev.siaga.engine.Polls;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.StallSight;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
@@ -40,7 +40,7 @@ class StallWatcher implements Watcher {
     }
 
     @Override
-    public void look(EstateRuntime estate, CityClusterSpec city) {
+    public void look(EstateState estate, CityClusterSpec city) {
         if (estate.local().cloudNativePg()) {
             return;
         }
@@ -48,20 +48,20 @@ class StallWatcher implements Watcher {
         if (s.permit() instanceof Permit.Recloning) {
             return; // what was seen last tells why
         }
-        StallSight sight = estate.streams().stalls();
+        StallSight sight = estate.replication().stalls();
         Optional<Lsn> byPrimary = Polls.oldestWalOfPrimary(estate, s);
         Optional<Lsn> rewound = sight.rewound(byPrimary).filter(_ -> byPrimary.isPresent());
         s.observation()
                 .leading()
                 .ifPresentOrElse(leader -> look(estate, s, leader, byPrimary), () -> leaderless(estate, s, rewound));
-        estate.affairs()
+        estate.health()
                 .stalled(sight.stalls().stream()
                         .filter(stall -> stall.worthTelling(s.estate().timing()))
                         .map(stall -> stall.place().member())
                         .toList());
     }
 
-    private void look(EstateRuntime estate, Snapshot s, Member.Running leader, Optional<Lsn> byPrimary) {
+    private void look(EstateState estate, Snapshot s, Member.Running leader, Optional<Lsn> byPrimary) {
         Map<String, MemberStatus> said = suspicious(s) ? ask(estate, s.observation()) : Map.of();
         List<Stall.Place> places = said.entrySet().stream()
                 .flatMap(answer -> place(s, leader, answer.getKey(), answer.getValue()).stream())
@@ -69,7 +69,7 @@ class StallWatcher implements Watcher {
         boolean awaited = anotherCityIsBehind(s, leader);
         Optional<Retention> retention =
                 awaited || !places.isEmpty() ? notes.retention(estate.local(), leader.name()) : Optional.empty();
-        retention.ifPresent(known -> estate.looks().starts().replay().delayed(known.delayed()));
+        retention.ifPresent(known -> estate.members().starts().replay().delayed(known.delayed()));
         Optional<Lsn> kept = retention.flatMap(Retention::from);
         // A human who delays or pauses a replay wants the old data, for example to rescue rows from it.
         boolean wanted = retention.filter(known -> !known.delayed()).isEmpty()
@@ -80,11 +80,11 @@ class StallWatcher implements Watcher {
                                 .filter(from -> from.aheadOf(place.position()) > 0)
                                 .isPresent())
                 .collect(Collectors.toSet());
-        estate.streams().stalls().seen(places, unkept);
-        estate.affairs().keepsWal(kept.filter(_ -> awaited));
+        estate.replication().stalls().seen(places, unkept);
+        estate.health().keepsWal(kept.filter(_ -> awaited));
     }
 
-    private static void leaderless(EstateRuntime estate, Snapshot s, Optional<Lsn> rewound) {
+    private static void leaderless(EstateState estate, Snapshot s, Optional<Lsn> rewound) {
         List<Stall.Place> places = rewound
                 .filter(_ -> s.observation().onlyStarts())
                 .map(position -> {
@@ -93,8 +93,8 @@ class StallWatcher implements Watcher {
                 })
                 .stream()
                 .toList();
-        estate.streams().stalls().seen(places, Set.copyOf(places));
-        estate.affairs().keepsWal(Optional.empty());
+        estate.replication().stalls().seen(places, Set.copyOf(places));
+        estate.health().keepsWal(Optional.empty());
     }
 
     private static boolean suspicious(Snapshot s) {
@@ -110,7 +110,7 @@ class StallWatcher implements Watcher {
     }
 
     /** The usual look estimates how far a replica is, and doesn't tell how it replays. */
-    private Map<String, MemberStatus> ask(EstateRuntime estate, Observation seen) {
+    private Map<String, MemberStatus> ask(EstateState estate, Observation seen) {
         Map<String, MemberStatus> said = new LinkedHashMap<>();
         for (Member standby : standbys(seen)) {
             members.member(estate.local(), standby.name())

@@ -4,7 +4,7 @@ import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.Retention;
 import dev.siaga.engine.VolumeCopies;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Storage.Copy;
@@ -35,7 +35,7 @@ public class StorageInspector {
     }
 
     /** @param make whether the copies are to be made now */
-    public Inspection inspect(EstateRuntime estate, Discard discard, boolean make) {
+    public Inspection inspect(EstateState estate, Discard discard, boolean make) {
         LocalCity city = estate.local();
         List<Pod> all = members.pods(city).orElse(List.of());
         List<Pod> named = all.stream()
@@ -94,8 +94,8 @@ public class StorageInspector {
     }
 
     /** Kept WAL yields rows when it is replayed on an earlier backup, with the archive in between. */
-    private static Copy backedUp(EstateRuntime estate, Discard discard) {
-        Optional<WaitingRewind> waiting = estate.affairs().storage().known().waiting().stream()
+    private static Copy backedUp(EstateState estate, Discard discard) {
+        Optional<WaitingRewind> waiting = estate.health().storage().known().waiting().stream()
                 .filter(rewind -> discard.members().contains(rewind.member()))
                 .findFirst();
         Optional<Instant> firstCommit = waiting.flatMap(WaitingRewind::firstCommit);
@@ -103,7 +103,7 @@ public class StorageInspector {
             return new Copy.Impossible(
                     waiting.map(WaitingRewind::why).orElse("the guard script hasn't said what it has kept"));
         }
-        return estate.affairs()
+        return estate.health()
                         .storage()
                         .recoveryWindow()
                         .filter(window -> window.covers(firstCommit.get()))
@@ -116,7 +116,7 @@ public class StorageInspector {
     }
 
     /** A rewind overwrites the volume, so it doesn't help if that is retained. */
-    private Copy orSnapshots(EstateRuntime estate, Discard discard, List<Pod> pods, Copy byGuard, boolean make) {
+    private Copy orSnapshots(EstateState estate, Discard discard, List<Pod> pods, Copy byGuard, boolean make) {
         if (!(byGuard instanceof Copy.Impossible(String why))) {
             return byGuard;
         }
@@ -147,7 +147,7 @@ public class StorageInspector {
     }
 
     /** The worst of all claims. */
-    private Copy copy(EstateRuntime estate, DataClaims.Found found, boolean make) {
+    private Copy copy(EstateState estate, DataClaims.Found found, boolean make) {
         List<Copy> all = found.members().stream()
                 .flatMap(member -> member.claims().isEmpty()
                         ? Stream.<Copy>of(
@@ -157,7 +157,7 @@ public class StorageInspector {
         return VolumeCopies.all(all);
     }
 
-    public void expire(EstateRuntime estate) {
+    public void expire(EstateState estate) {
         volumes.expire(estate);
     }
 

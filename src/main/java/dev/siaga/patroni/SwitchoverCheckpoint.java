@@ -1,8 +1,8 @@
 package dev.siaga.patroni;
 
 import dev.siaga.adapter.postgres.SettingsClient;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.rules.failover.model.Member;
 import jakarta.inject.Singleton;
@@ -30,8 +30,8 @@ public class SwitchoverCheckpoint {
     private final SettingsClient postgres;
 
     /** Each completes with the time of its end. */
-    private final Remembered<AtomicReference<CompletableFuture<Long>>> checkpoints =
-            new Remembered<>(_ -> new AtomicReference<>());
+    private final PerEstate<AtomicReference<CompletableFuture<Long>>> checkpoints =
+            new PerEstate<>(_ -> new AtomicReference<>());
 
     public SwitchoverCheckpoint(PostgresLogins logins, SettingsClient postgres) {
         this.logins = logins;
@@ -39,9 +39,9 @@ public class SwitchoverCheckpoint {
     }
 
     /** Starts one unless one has ended recently, and never blocks. Empty once the switchover may go on. */
-    Optional<String> advance(EstateRuntime estate) {
+    Optional<String> advance(EstateState estate) {
         Optional<String> secret = estate.local().postgresSecret();
-        Optional<Member.Running> primary = estate.evidence().running(Member.Role.PRIMARY);
+        Optional<Member.Running> primary = estate.observation().running(Member.Role.PRIMARY);
         if (secret.isEmpty() || primary.isEmpty()) {
             return Optional.empty();
         }
@@ -60,7 +60,7 @@ public class SwitchoverCheckpoint {
                 : Optional.of("the primary runs a CHECKPOINT first, so that its shutdown is short");
     }
 
-    private CompletableFuture<Optional<String>> start(EstateRuntime estate, String secret, Member.Running primary) {
+    private CompletableFuture<Optional<String>> start(EstateState estate, String secret, Member.Running primary) {
         try {
             return postgres.checkpoint(
                     primary.address(), logins.port(estate, primary), logins.login(estate, secret), TIMEOUT);

@@ -8,7 +8,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer.Unreachable;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.Upkeep;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Inject;
@@ -48,7 +48,7 @@ public class WriteAccessCheck {
     private final BiFunction<PatroniMember, Upkeep, PatroniAnswer<?>> change;
     private final PatroniMembers members;
     private final OperatorResource resources;
-    private final Map<EstateRuntime, Long> dueAt = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<EstateState, Long> dueAt = Collections.synchronizedMap(new WeakHashMap<>());
 
     @Inject
     WriteAccessCheck(
@@ -73,27 +73,27 @@ public class WriteAccessCheck {
     }
 
     /** Never before the first look, which shows who answers at the members' addresses. */
-    public boolean due(EstateRuntime estate) {
+    public boolean due(EstateState estate) {
         Long due = dueAt.get(estate);
         return !estate.stopped()
-                && estate.looks().lookedOnce()
+                && estate.members().polledOnce()
                 && (due == null || estate.clock().nanoTime() - due >= 0);
     }
 
-    public void attempt(EstateRuntime estate) {
+    public void attempt(EstateState estate) {
         Optional<Maker> owner = resources.owner(estate.local());
         boolean admitted = owner.isPresent() ? changeResource(estate, owner.get()) : changePatroni(estate);
         dueAt.put(estate, estate.clock().nanoTime() + (admitted ? EVERY : AGAIN).toNanos());
     }
 
-    private boolean changeResource(EstateRuntime estate, Maker maker) {
+    private boolean changeResource(EstateState estate, Maker maker) {
         Optional<String> refusal = resources.keep(estate, maker, acts(estate));
-        estate.affairs().admitted(refusal, members.unreadable(estate.local()));
+        estate.health().admitted(refusal, members.unreadable(estate.local()));
         return refusal.isEmpty();
     }
 
     /** A refusal counts once the Secrets were read anew: they may have changed since. */
-    private boolean changePatroni(EstateRuntime estate) {
+    private boolean changePatroni(EstateState estate) {
         LocalCity city = estate.local();
         Optional<Verdict> answer = ask(estate);
         if (answer.filter(verdict -> verdict != Verdict.ADMITTED).isPresent()) {
@@ -105,12 +105,12 @@ public class WriteAccessCheck {
     }
 
     /** The word of the first member that lets in or refuses; each speaks for the whole cluster. */
-    private Optional<Verdict> ask(EstateRuntime estate) {
+    private Optional<Verdict> ask(EstateState estate) {
         List<PatroniMember> asked = members.reachable(estate);
         return asked.stream().flatMap(member -> ask(estate, member).stream()).findFirst();
     }
 
-    private Optional<Verdict> ask(EstateRuntime estate, PatroniMember member) {
+    private Optional<Verdict> ask(EstateState estate, PatroniMember member) {
         return switch (trial.apply(estate.local(), member)) {
             case Answered<Optional<Upkeep>>(Optional<Upkeep> lacking) -> {
                 lacking.filter(_ -> acts(estate)).ifPresent(patch -> putRight(estate, member, patch));
@@ -133,23 +133,23 @@ public class WriteAccessCheck {
         return member.access().tls().filter(tls -> tls.client().isEmpty()).isPresent();
     }
 
-    private static boolean acts(EstateRuntime estate) {
+    private static boolean acts(EstateState estate) {
         return !estate.estate().dryRun() && !estate.estate().paused();
     }
 
-    private void putRight(EstateRuntime estate, PatroniMember member, Upkeep patch) {
+    private void putRight(EstateState estate, PatroniMember member, Upkeep patch) {
         LOG.infof("estate=%s repairing Patroni's configuration: %s", estate.key(), patch.document());
         if (!(change.apply(member, patch) instanceof Answered<?>)) {
             LOG.warnf("estate=%s Patroni did not take it; the next trial does it again", estate.key());
         }
     }
 
-    private void judge(EstateRuntime estate, Verdict verdict) {
+    private void judge(EstateState estate, Verdict verdict) {
         Optional<String> unreadable = members.unreadable(estate.local());
         if (verdict == Verdict.ADMITTED) {
-            estate.affairs().admitted(Optional.empty(), unreadable);
+            estate.health().admitted(Optional.empty(), unreadable);
         } else {
-            estate.affairs().admitted(Optional.of(refusal(estate.local(), verdict, unreadable)), Optional.empty());
+            estate.health().admitted(Optional.of(refusal(estate.local(), verdict, unreadable)), Optional.empty());
         }
     }
 

@@ -3,8 +3,8 @@ package dev.siaga.placement;
 import static java.util.stream.Collectors.joining;
 
 import dev.siaga.api.v1alpha1.CityCluster;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.Refusal;
@@ -49,7 +49,7 @@ class GroupKeeper {
     private final Announcer announcer;
     private final Refusals refusals;
     /** What was said of a group since its rule last held, by its name. */
-    private final Remembered<Map<String, Set<String>>> told = new Remembered<>(_ -> new ConcurrentHashMap<>());
+    private final PerEstate<Map<String, Set<String>>> told = new PerEstate<>(_ -> new ConcurrentHashMap<>());
 
     GroupKeeper(
             KubernetesClient client, DisruptionBudgets budgets, Rooms rooms, Announcer announcer, Refusals refusals) {
@@ -63,7 +63,7 @@ class GroupKeeper {
     /** Takes at most one step. An API server that doesn't answer is told in the standing, and asked again by the next call. */
     Standing follow(
             CityCluster city,
-            EstateRuntime estate,
+            EstateState estate,
             Group group,
             Supplier<Look> looking,
             Optional<Repairs> before,
@@ -170,7 +170,7 @@ class GroupKeeper {
     }
 
     /** Each thing is said once until the rule holds again, and each eviction. */
-    private void tell(CityCluster city, EstateRuntime estate, Group group, Standing standing) {
+    private void tell(CityCluster city, EstateState estate, Group group, Standing standing) {
         Set<String> said = told.of(estate).computeIfAbsent(group.name(), _ -> ConcurrentHashMap.newKeySet());
         String message = "%s: %s".formatted(group.name(), standing.message());
         if (standing.sound()) {

@@ -1,7 +1,7 @@
 package dev.siaga.placement;
 
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.incident.desk.EstateReporter;
 import dev.siaga.rules.incident.Affected;
 import dev.siaga.rules.incident.Cause;
@@ -26,7 +26,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 class PlacementIncidents {
     private final EstateReporter reporter;
     private final Duration after;
-    private final Remembered<Set<String>> seen = new Remembered<>(_ -> ConcurrentHashMap.newKeySet());
+    private final PerEstate<Set<String>> seen = new PerEstate<>(_ -> ConcurrentHashMap.newKeySet());
 
     PlacementIncidents(
             EstateReporter reporter,
@@ -36,7 +36,7 @@ class PlacementIncidents {
     }
 
     /** It is over when the rule holds and all Pods work: while one is away nobody knows where it will be. */
-    void judge(EstateRuntime estate, CityPlacement.Report report, Instant now) {
+    void judge(EstateState estate, CityPlacement.Report report, Instant now) {
         Map<String, Standing> groups = new HashMap<>(report.services());
         report.members().ifPresent(members -> groups.put(CityPlacement.MEMBERS, members));
         Set<String> known = seen.of(estate);
@@ -60,7 +60,7 @@ class PlacementIncidents {
                         .isPresent();
     }
 
-    private static Cause cause(EstateRuntime estate, String group, Standing standing, Instant now) {
+    private static Cause cause(EstateState estate, String group, Standing standing, Instant now) {
         String city = estate.self().name();
         boolean members = group.equals(CityPlacement.MEMBERS);
         return new Cause(
@@ -77,7 +77,7 @@ class PlacementIncidents {
                 now);
     }
 
-    private static String key(EstateRuntime estate, String group) {
+    private static String key(EstateState estate, String group) {
         return "crowded/%s/%s/%s".formatted(estate.self(), estate.key().policy(), group);
     }
 }

@@ -1,8 +1,8 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import java.time.Instant;
@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /** One Event for each change of decision, and for an obstacle only if it lasts. */
 final class DecisionEvents {
     private final Announcer announcer;
-    private final Remembered<AtomicReference<ToldDecision>> told = new Remembered<>(_ -> new AtomicReference<>());
-    private final Remembered<Obstacles> obstacles = new Remembered<>(_ -> new Obstacles());
+    private final PerEstate<AtomicReference<ToldDecision>> told = new PerEstate<>(_ -> new AtomicReference<>());
+    private final PerEstate<Obstacles> obstacles = new PerEstate<>(_ -> new Obstacles());
 
     DecisionEvents(Announcer announcer) {
         this.announcer = announcer;
@@ -21,7 +21,7 @@ final class DecisionEvents {
 
     void tell(
             FailoverPolicy policy,
-            EstateRuntime estate,
+            EstateState estate,
             FailoverDecision decision,
             Optional<String> obstacle,
             Instant now) {

@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Order;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.quorum.Moves;
 import dev.siaga.rules.failover.model.EpochRecord;
@@ -34,13 +34,13 @@ import java.util.Optional;
 class DecisionExecutor {
     private static final String ANOTHER_WROTE = "the permit was written by another replica at the same time";
 
-    private final Primacy primacy;
+    private final EpochTransactions primacy;
     private final StandingBy standingBy;
     private final Engine engine;
     private final Moves moves;
     private final LossReport loss;
 
-    DecisionExecutor(Primacy primacy, StandingBy standingBy, Engine engine, Moves moves) {
+    DecisionExecutor(EpochTransactions primacy, StandingBy standingBy, Engine engine, Moves moves) {
         this.primacy = primacy;
         this.standingBy = standingBy;
         this.engine = engine;
@@ -49,13 +49,13 @@ class DecisionExecutor {
     }
 
     /** @param basis what the quorum had said before the decision was made: another thread may have read on since */
-    Optional<String> perform(EstateRuntime estate, QuorumReading basis, FailoverDecision decision) {
+    Optional<String> perform(EstateState estate, QuorumReading basis, FailoverDecision decision) {
         return switch (decision) {
             case FailoverDecision.Hold h -> whileWaiting(estate, h.orders());
             case FailoverDecision.AwaitFence a -> whileWaiting(estate, a.orders());
             case AcquireEpoch c ->
                 unless(
-                        primacy.contend(estate, basis, c.epoch(), c.reason().word()),
+                        primacy.acquire(estate, basis, c.epoch(), c.reason().word()),
                         "the epoch could not be won: another city may have it");
             case Promote p -> promote(estate, p);
             case Serve s -> {
@@ -70,7 +70,7 @@ class DecisionExecutor {
             case Demote d -> demote(estate, d);
             case RecordSwitchoverId n ->
                 unless(
-                        primacy.hand(
+                        primacy.recordSwitchover(
                                 estate,
                                 n.epoch(),
                                 Optional.of(new EpochRecord.Handover(
@@ -98,7 +98,7 @@ class DecisionExecutor {
             case FailoverDecision.RecordSyncStandbys w -> {
                 serving(estate, w.epoch());
                 yield unless(
-                        primacy.receipts(estate, basis, w.epoch(), w.syncStandbys()),
+                        primacy.recordSyncStandbys(estate, basis, w.epoch(), w.syncStandbys()),
                         "the quorum did not take it: the epoch's record has changed meanwhile");
             }
             case FailoverDecision.StopReceiving r
@@ -111,7 +111,7 @@ class DecisionExecutor {
                 engine.execute(estate, new Order.StopWalReceiver())
                         .or(() -> unless(shown(estate), "no poll has shown yet that it receives nothing"));
             case FailoverDecision.ReportFinalLsn _ ->
-                unless(primacy.tell(estate), "the quorum did not take what this city says");
+                unless(primacy.sendHeartbeat(estate), "the quorum did not take what this city says");
             case FailoverDecision.ChooseStandbyLeader n ->
                 engine.execute(estate, new Order.ChooseStandbyLeader(n.member()));
             case FailoverDecision.Reinitialize r ->
@@ -132,7 +132,7 @@ class DecisionExecutor {
     }
 
     /** An order that is blocked ends the list. */
-    private Optional<String> whileWaiting(EstateRuntime estate, List<WaitOrder> orders) {
+    private Optional<String> whileWaiting(EstateState estate, List<WaitOrder> orders) {
         Optional<String> obstacle = Optional.empty();
         for (WaitOrder order : orders) {
             obstacle = obstacle.or(() -> execute(estate, order));
@@ -140,7 +140,7 @@ class DecisionExecutor {
         return obstacle;
     }
 
-    private Optional<String> execute(EstateRuntime estate, WaitOrder order) {
+    private Optional<String> execute(EstateState estate, WaitOrder order) {
         return switch (order) {
             case PUBLISH_PRIMARY -> engine.execute(estate, new Order.PublishPrimary());
             case RELEASE_LEADER_LOCK -> engine.execute(estate, new Order.ReleaseLeaderLock());
@@ -154,7 +154,7 @@ class DecisionExecutor {
     }
 
     /** A permit that has expired is closed too: a member whose clock is behind could still renew its lock. */
-    private Optional<String> stepDown(EstateRuntime estate, StepDown decision) {
+    private Optional<String> stepDown(EstateState estate, StepDown decision) {
         boolean expired = estate.permit() instanceof Permit.Primary permit
                 && permit.endedAt(estate.clock().now());
         boolean ended =
@@ -162,29 +162,29 @@ class DecisionExecutor {
         return unless(ended, ANOTHER_WROTE).or(() -> engine.execute(estate, new Order.StopPrimary()));
     }
 
-    private Optional<String> restartInRecovery(EstateRuntime estate) {
-        estate.looks().primaryMissing(true); // the old primary has its time to start from now on
+    private Optional<String> restartInRecovery(EstateState estate) {
+        estate.members().primaryMissing(true); // the old primary has its time to start from now on
         return unless(standingBy.mayTurn(estate), ANOTHER_WROTE)
                 .or(() -> engine.execute(estate, new Order.Disconnect()));
     }
 
     /** What this city has counts as it is seen once nothing more comes. Writes wait for that: so nobody waits for the next look. */
-    private boolean shown(EstateRuntime estate) {
+    private boolean shown(EstateState estate) {
         engine.poll(estate);
         return estate.snapshot(estate.clock().now()).streams().stoppedReceiver().isPresent();
     }
 
-    private static boolean followsSinceLastPoll(EstateRuntime estate) {
-        return estate.evidence().receivesNothing() && !estate.streams().silent(estate.evidence());
+    private static boolean followsSinceLastPoll(EstateState estate) {
+        return estate.observation().receivesNothing() && !estate.replication().silent(estate.observation());
     }
 
-    private void serving(EstateRuntime estate, long epoch) {
+    private void serving(EstateState estate, long epoch) {
         moves.complete(estate, epoch);
         engine.execute(estate, new Order.PublishPrimary());
     }
 
-    private Optional<String> follow(EstateRuntime estate, QuorumReading basis, Follow f) {
-        f.divergence().ifPresent(estate.streams().stalls()::turns);
+    private Optional<String> follow(EstateState estate, QuorumReading basis, Follow f) {
+        f.divergence().ifPresent(estate.replication().stalls()::turns);
         return loss.beforeRewind(estate, f.epoch(), f.divergence())
                 .or(() -> unless(standingBy.mayTurn(estate), ANOTHER_WROTE))
                 .or(() -> estate.permit() instanceof Permit.Recloning begun
@@ -195,15 +195,15 @@ class DecisionExecutor {
     }
 
     /** A member that followed the new primary would overwrite the WAL on a volume that is to be retained. */
-    private Optional<String> deleteBeforeFollowing(EstateRuntime estate, Permit.Recloning begun) {
-        return estate.evidence().receivesNothing()
+    private Optional<String> deleteBeforeFollowing(EstateState estate, Permit.Recloning begun) {
+        return estate.observation().receivesNothing()
                 ? engine.execute(estate, new Order.DeleteData(begun.until()))
                 : engine.execute(estate, new Order.Disconnect())
                         .or(() -> Optional.of("its members stop receiving before they are deleted"));
     }
 
     /** Whoever is asked to approve wants to know how much would be lost. */
-    private Optional<String> whileHeld(EstateRuntime estate, FailoverDecision held) {
+    private Optional<String> whileHeld(EstateState estate, FailoverDecision held) {
         if (estate.reading().heldBy(estate.self()).isPresent()) {
             serving(estate, estate.permit().epoch());
         }
@@ -215,7 +215,7 @@ class DecisionExecutor {
     }
 
     /** First nobody may hold the lock. The next decisions delete the data, and have the city follow the new primary. */
-    private Optional<String> reclone(EstateRuntime estate, FailoverDecision.Reclone r) {
+    private Optional<String> reclone(EstateState estate, FailoverDecision.Reclone r) {
         boolean begun = estate.permit() instanceof Permit.Recloning;
         Optional<String> obstacle = loss.beforeRewind(estate, r.epoch(), r.divergence())
                 .or(() -> unless(standingBy.reclone(estate, r), ANOTHER_WROTE));
@@ -228,7 +228,7 @@ class DecisionExecutor {
     }
 
     /** First the quorum knows of the move, then the API server, and only then the database stops: so nobody has to wait for either while no city writes. */
-    private Optional<String> demote(EstateRuntime estate, Demote d) {
+    private Optional<String> demote(EstateState estate, Demote d) {
         Optional<EpochRecord.Handover> known =
                 estate.reading().epoch().flatMap(EpochRecord::handover).filter(EpochRecord.Handover::open);
         if (known.isEmpty()) {
@@ -236,7 +236,7 @@ class DecisionExecutor {
                     new EpochRecord.Handover(d.to(), d.id(), estate.clock().now(), true);
             return engine.execute(estate, new Order.Checkpoint())
                     .or(() -> unless(
-                            primacy.hand(estate, d.epoch(), Optional.of(move)),
+                            primacy.recordSwitchover(estate, d.epoch(), Optional.of(move)),
                             "the quorum did not record the switchover"));
         }
         // An admission policy that this operator may not put right doesn't know of that: the permit ends first, then.
@@ -250,27 +250,27 @@ class DecisionExecutor {
         return obstacle;
     }
 
-    private Optional<String> callOff(EstateRuntime estate, long epoch) {
-        if (!primacy.hand(estate, epoch, Optional.empty())) {
+    private Optional<String> callOff(EstateState estate, long epoch) {
+        if (!primacy.recordSwitchover(estate, epoch, Optional.empty())) {
             return Optional.of("the quorum did not record the end of the switchover");
         }
         standingBy.mayLeave(estate, epoch);
-        estate.looks().primaryMissing(true); // a database that took long to stop has its time to start again
+        estate.members().primaryMissing(true); // a database that took long to stop has its time to start again
         return engine.execute(estate, new Order.Promote());
     }
 
-    private Optional<String> standBehind(EstateRuntime estate, Estate.Upstream upstream, Optional<String> slot) {
-        estate.streams().listens();
+    private Optional<String> standBehind(EstateState estate, Estate.Upstream upstream, Optional<String> slot) {
+        estate.replication().listens();
         Optional<String> obstacle = engine.execute(estate, new Order.Follow(upstream, slot));
-        estate.streams().listens(); // a look in between may have shown the configuration as it was before
+        estate.replication().listens(); // a look in between may have shown the configuration as it was before
         return obstacle;
     }
 
-    private Optional<String> promote(EstateRuntime estate, Promote decision) {
-        if (!primacy.permit(estate, decision.epoch())) {
+    private Optional<String> promote(EstateState estate, Promote decision) {
+        if (!primacy.writePermit(estate, decision.epoch())) {
             return Optional.of("the permit could not be written under epoch " + decision.epoch());
         }
-        if (estate.evidence().standsBy()) {
+        if (estate.observation().standsBy()) {
             return engine.execute(estate, new Order.Promote());
         }
         return engine.execute(estate, new Order.PublishPrimary());
@@ -284,8 +284,8 @@ class DecisionExecutor {
      * Comes before a city follows another one again. If a suspicion has come since that was decided, a beacon may have
      * answered it already, and another city may win by that answer. Then this one must go on receiving nothing.
      */
-    private static Optional<String> takeBack(EstateRuntime estate, QuorumReading basis) {
-        estate.streams().listens(); // first, so that no beacon answers a suspicion that comes later
+    private static Optional<String> takeBack(EstateState estate, QuorumReading basis) {
+        estate.replication().listens(); // first, so that no beacon answers a suspicion that comes later
         return suspicion(estate.reading())
                 .filter(now -> !suspicion(basis).equals(Optional.of(now)))
                 .map(_ -> "the primary city has been suspected meanwhile");

@@ -1,8 +1,8 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.incident.cause.EstateIncidents;
 import dev.siaga.incident.cause.FailoverIncidents;
 import dev.siaga.incident.cause.SituationIncidents;
@@ -30,7 +30,7 @@ class DecisionReports {
     private final SituationIncidents situations;
     private final LevelReports levels;
     private final MoveTraces traces;
-    private final Remembered<AtomicReference<ToldDecision>> told = new Remembered<>(_ -> new AtomicReference<>());
+    private final PerEstate<AtomicReference<ToldDecision>> told = new PerEstate<>(_ -> new AtomicReference<>());
     private final DecisionEvents events;
 
     DecisionReports(
@@ -51,7 +51,7 @@ class DecisionReports {
     }
 
     void report(
-            FailoverPolicy policy, EstateRuntime estate, Snapshot seen, RuleResult result, Optional<String> obstacle) {
+            FailoverPolicy policy, EstateState estate, Snapshot seen, RuleResult result, Optional<String> obstacle) {
         FailoverDecision decision = result.decision();
         metrics.update(estate, seen);
         failovers.declare(
@@ -69,7 +69,7 @@ class DecisionReports {
         log(estate, seen, result, obstacle);
     }
 
-    private void log(EstateRuntime estate, Snapshot seen, RuleResult result, Optional<String> obstacle) {
+    private void log(EstateState estate, Snapshot seen, RuleResult result, Optional<String> obstacle) {
         FailoverDecision decision = result.decision();
         ToldDecision now = ToldDecision.of(decision, obstacle);
         ToldDecision before = told.of(estate).getAndSet(now);
@@ -94,11 +94,11 @@ class DecisionReports {
     }
 
     /** This city's writers are led to that city. */
-    void led(EstateRuntime estate, City to) {
+    void led(EstateState estate, City to) {
         traces.led(estate, to);
     }
 
-    MoveHistory.Links linksOf(EstateRuntime estate, PrimaryChange move) {
+    MoveHistory.Links linksOf(EstateState estate, PrimaryChange move) {
         return new MoveHistory.Links(traces.idOf(estate.key(), move), failovers.nameOf(estate.key(), move));
     }
 }

@@ -3,7 +3,7 @@ package dev.siaga.primacy;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.incident.mirror.IncidentsElsewhere;
 import dev.siaga.operator.Lead;
 import dev.siaga.rules.failover.FailoverDecider;
@@ -62,7 +62,7 @@ class EstateNews {
             Optional<PrimaryChange> move,
             Map<City, CityTraffic> traffic) {
 
-        static Seen of(EstateRuntime estate, Snapshot s, FailoverDecision decision) {
+        static Seen of(EstateState estate, Snapshot s, FailoverDecision decision) {
             Optional<Quorum.Reachable> quorum =
                     s.quorum() instanceof Quorum.Reachable q ? Optional.of(q) : Optional.empty();
             return new Seen(
@@ -70,7 +70,7 @@ class EstateNews {
                     decision.action(),
                     decision.reason(),
                     NextPrimary.awaited(s, decision),
-                    !decision.settled() && estate.looks().onlyGlanced(),
+                    !decision.settled() && estate.members().onlyGlanced(),
                     AlertLevel.of(s),
                     AvailabilityCheck.writes(s),
                     IncidentsElsewhere.of(estate),
@@ -110,8 +110,8 @@ class EstateNews {
     }
 
     /** Told after each look at a city: where a step may come any moment, nobody waits for the next turn of {@link #look()}. */
-    void looked(EstateRuntime estate) {
-        if (estate.looks().presses() && lead.held() && events.isRunning()) {
+    void looked(EstateState estate) {
+        if (estate.members().presses() && lead.held() && events.isRunning()) {
             look(estate);
         }
     }
@@ -125,13 +125,13 @@ class EstateNews {
         if (lead.held() && events.isRunning()) {
             all = !all;
             estates.all().stream()
-                    .filter(estate -> all || estate.looks().presses())
+                    .filter(estate -> all || estate.members().presses())
                     .forEach(this::look);
             seen.keySet().removeIf(key -> estates.find(key).isEmpty());
         }
     }
 
-    private void look(EstateRuntime estate) {
+    private void look(EstateState estate) {
         if (isNew(estate)) {
 
             events.propagateEvent(
@@ -140,7 +140,7 @@ class EstateNews {
     }
 
     /** Whether anything has changed since the last call. */
-    boolean isNew(EstateRuntime estate) {
+    boolean isNew(EstateState estate) {
         Snapshot now = estate.snapshot(estate.clock().now());
         metrics.see(estate, now);
         Seen found = Seen.of(estate, now, FailoverDecider.decide(now));

@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.FirstLook;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.AppliedCondition;
@@ -122,7 +122,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                     .rescheduleAfter(LATER);
         }
         EstateKey key = EstateKey.of(policy);
-        Optional<EstateRuntime> estate = estates.find(key);
+        Optional<EstateState> estate = estates.find(key);
         Optional<String> unusable = estates.unusable(key);
         Optional<String> overLimit = takeover.refusal(key);
         if (estate.isEmpty() && overLimit.isPresent()) {
@@ -137,7 +137,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     }
 
     private UpdateControl<FailoverPolicy> advance(
-            FailoverPolicy policy, Context<FailoverPolicy> context, EstateRuntime estate) {
+            FailoverPolicy policy, Context<FailoverPolicy> context, EstateState estate) {
         List<Step> taken = new ArrayList<>();
         do {
             Observed observed = observe(estate, !taken.isEmpty());
@@ -155,25 +155,25 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     /** @param basis is read before the snapshot: an act must fail if the quorum has changed since its decision */
     private record Observed(QuorumReading basis, Snapshot snapshot) {}
 
-    private Observed observe(EstateRuntime estate, boolean afterStep) {
-        if (afterStep || estate.looks().awaitsAnother()) {
+    private Observed observe(EstateState estate, boolean afterStep) {
+        if (afterStep || estate.members().awaitsAnother()) {
             reader.refresh(estate);
         }
-        if (!afterStep && (estate.looks().awaitsAnother() || estate.looks().presses())) {
+        if (!afterStep && (estate.members().awaitsAnother() || estate.members().presses())) {
             routeTraffic(estate); // clients wait for the new primary, so this comes before the remaining steps
         }
         return new Observed(estate.reading(), estate.snapshot(estate.clock().now()));
     }
 
     /** True if the operator has just started, if only the leader was polled, or if a promotion's result isn't seen yet. */
-    private static boolean awaitsPoll(EstateRuntime estate, FailoverDecision decision) {
+    private static boolean awaitsPoll(EstateState estate, FailoverDecision decision) {
         return decision instanceof FailoverDecision.Hold && FirstLook.isAwaited(estate)
-                || estate.looks().awaitsCloseLook(decision.settled())
-                || decision instanceof Promote && estate.looks().awaitsPromotion();
+                || estate.members().awaitsCloseLook(decision.settled())
+                || decision instanceof Promote && estate.members().awaitsPromotion();
     }
 
     /** A refused request is an obstacle like any other: the next decision starts from a new observation. */
-    private Step execute(FailoverPolicy policy, EstateRuntime estate, Observed observed, RuleResult decided) {
+    private Step execute(FailoverPolicy policy, EstateState estate, Observed observed, RuleResult decided) {
         String act = "what was decided";
         Optional<String> obstacle;
         try {
@@ -183,17 +183,17 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
             obstacle = Optional.of(refusals().refused(Whose.of(policy), act, e).why());
         }
         if (decided.decision() instanceof Promote && obstacle.isEmpty()) {
-            estate.looks().promoted();
+            estate.members().promoted();
         }
         return new Step(observed.snapshot(), decided, obstacle);
     }
 
     /** Only after the last step: while no city writes, nothing waits for an Event. */
     private UpdateControl<FailoverPolicy> report(
-            FailoverPolicy policy, Context<FailoverPolicy> context, EstateRuntime estate, List<Step> taken) {
+            FailoverPolicy policy, Context<FailoverPolicy> context, EstateState estate, List<Step> taken) {
         Step last = taken.getLast();
-        estate.looks().decided(last.decision(), last.seen().succeeds() || HistoryRecorder.awaitsFirstCommit(estate));
-        estate.looks().awaitAnother(last.awaitsAnother());
+        estate.members().decided(last.decision(), last.seen().succeeds() || HistoryRecorder.awaitsFirstCommit(estate));
+        estate.members().awaitAnother(last.awaitsAnother());
         refusals().guard(Whose.of(policy), "its public names", () -> names.follow(policy, estate));
         routeTraffic(estate);
         WorkQueue.SHARED.submit(
@@ -209,7 +209,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         return writeStatus(policy, context, now -> status(now, estate, last), last.again());
     }
 
-    private FailoverPolicyStatus status(FailoverPolicy policy, EstateRuntime estate, Step last) {
+    private FailoverPolicyStatus status(FailoverPolicy policy, EstateState estate, Step last) {
         return estates.unusable(estate.key())
                 .or(estate::refused)
                 .map(why -> PolicyStatusFactory.unusable(policy, why))
@@ -230,7 +230,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     }
 
     /** As a job of its own: an API server that is slow to refuse a Service must not delay the next decision. */
-    private void routeTraffic(EstateRuntime estate) {
+    private void routeTraffic(EstateState estate) {
         Runnable job = () -> traffic.follow(estate).ifPresent(city -> reports.led(estate, city));
         WorkQueue.SHARED.submit(
                 estate.priority(),

@@ -1,9 +1,9 @@
 package dev.siaga.primacy;
 
 import dev.siaga.engine.Engine;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.estate.QuorumReading;
-import dev.siaga.estate.Remembered;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.DiscardPolicy;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -30,7 +30,7 @@ class GatedExecutor {
 
     private final DecisionExecutor acts;
     private final Engine engine;
-    private final Remembered<Times> times = new Remembered<>(_ -> new Times());
+    private final PerEstate<Times> times = new PerEstate<>(_ -> new Times());
 
     GatedExecutor(DecisionExecutor acts, Engine engine) {
         this.acts = acts;
@@ -38,7 +38,7 @@ class GatedExecutor {
     }
 
     /** Answers what stood in the way. */
-    Optional<String> perform(EstateRuntime estate, QuorumReading basis, FailoverDecision decision) {
+    Optional<String> perform(EstateState estate, QuorumReading basis, FailoverDecision decision) {
         Optional<String> obstacle = judgeAgain(estate, decision).or(() -> acts.perform(estate, basis, decision));
         Times last = times.of(estate);
         if (decision instanceof AwaitDiscard waiting && due(estate, last.inspected, INSPECT_EVERY)) {
@@ -51,7 +51,7 @@ class GatedExecutor {
             engine.readCopies(estate);
         }
         if (decision.settled()) {
-            estate.affairs().storage().forgetInspection();
+            estate.health().storage().forgetInspection();
             if (!estate.estate().paused() && due(estate, last.expired, EXPIRE_EVERY)) {
                 last.expired = OptionalLong.of(estate.clock().nanoTime());
                 engine.expireCopies(estate);
@@ -61,7 +61,7 @@ class GatedExecutor {
     }
 
     /** A claim or a Pod may have changed since the inspection, and this replica may have stalled since its decision. */
-    private Optional<String> judgeAgain(EstateRuntime estate, FailoverDecision decision) {
+    private Optional<String> judgeAgain(EstateState estate, FailoverDecision decision) {
         if (!Discard.possibleBy(decision)) {
             return Optional.empty();
         }
@@ -77,11 +77,11 @@ class GatedExecutor {
                 : Optional.empty();
     }
 
-    private void inspect(EstateRuntime estate, Discard discard, boolean copies) {
-        estate.affairs().storage().inspected(discard.kind(), engine.inspect(estate, discard, copies));
+    private void inspect(EstateState estate, Discard discard, boolean copies) {
+        estate.health().storage().inspected(discard.kind(), engine.inspect(estate, discard, copies));
     }
 
-    private static boolean due(EstateRuntime estate, OptionalLong last, Duration every) {
+    private static boolean due(EstateState estate, OptionalLong last, Duration every) {
         return last.isEmpty() || estate.clock().nanoTime() - last.getAsLong() >= every.toNanos();
     }
 }

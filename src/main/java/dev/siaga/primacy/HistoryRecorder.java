@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.engine.Engine;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.quorum.Moves;
 import jakarta.inject.Singleton;
 
@@ -16,7 +16,7 @@ class HistoryRecorder {
         this.loss = new LossReport(engine, moves);
     }
 
-    void record(EstateRuntime estate) {
+    void record(EstateState estate) {
         estate.reading().heldBy(estate.self()).ifPresent(held -> {
             moves.complete(estate, held.epoch());
             moves.outages().record(estate);
@@ -25,7 +25,7 @@ class HistoryRecorder {
     }
 
     /** Whether this city has won the epoch, and no commit is known to have been possible since. Frequent polls time the end of that. */
-    static boolean awaitsFirstCommit(EstateRuntime estate) {
+    static boolean awaitsFirstCommit(EstateState estate) {
         return estate.reading()
                 .heldBy(estate.self())
                 .flatMap(held -> estate.reading().move(held.epoch()))

@@ -9,7 +9,7 @@ import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.quorum.QuorumDocuments;
 import dev.siaga.quorum.QuorumParser;
@@ -46,14 +46,14 @@ final class HoldingProof {
 
     private record Told(EpochRecord record, Revision writtenAt) {}
 
-    private final BiFunction<EstateRuntime, Txn, QuorumAnswer<TxnResult>> quorum;
-    private final Map<EstateRuntime, Told> told = Collections.synchronizedMap(new WeakHashMap<>());
+    private final BiFunction<EstateState, Txn, QuorumAnswer<TxnResult>> quorum;
+    private final Map<EstateState, Told> told = Collections.synchronizedMap(new WeakHashMap<>());
 
-    HoldingProof(BiFunction<EstateRuntime, Txn, QuorumAnswer<TxnResult>> quorum) {
+    HoldingProof(BiFunction<EstateState, Txn, QuorumAnswer<TxnResult>> quorum) {
         this.quorum = quorum;
     }
 
-    Outcome attempt(EstateRuntime estate, Sessions.Proof session, Timing timing) {
+    Outcome attempt(EstateState estate, Sessions.Proof session, Timing timing) {
         return last(estate, timing)
                 .map(last -> send(estate, last, session, false, timing))
                 .orElse(Outcome.NEEDS_READING);
@@ -64,13 +64,13 @@ final class HoldingProof {
      * city could count the fence grace while the permit still runs. So the keep-alive is sent only after the record is
      * known: it is then later than that of every earlier renewal.
      */
-    Outcome changeSession(EstateRuntime estate, Supplier<Optional<Sessions.Proof>> keepAlive, Timing timing) {
+    Outcome changeSession(EstateState estate, Supplier<Optional<Sessions.Proof>> keepAlive, Timing timing) {
         return last(estate, timing)
                 .flatMap(last -> keepAlive.get().map(session -> send(estate, last, session, true, timing)))
                 .orElse(Outcome.NEEDS_READING);
     }
 
-    private Outcome send(EstateRuntime estate, Written last, Sessions.Proof session, boolean moves, Timing timing) {
+    private Outcome send(EstateState estate, Written last, Sessions.Proof session, boolean moves, Timing timing) {
         long over = last.revision();
         EpochRecord next = RenewedRecord.of(estate, last.record(), timing);
         boolean reads = lastRead(estate, timing).isPresent();
@@ -95,7 +95,7 @@ final class HoldingProof {
     }
 
     /** The permit is made from what was read. So a later record counts only if it was renewed and nothing else. */
-    private Optional<Written> last(EstateRuntime estate, Timing timing) {
+    private Optional<Written> last(EstateState estate, Timing timing) {
         Optional<Told> later = lastRead(estate, timing)
                 .flatMap(read -> Optional.ofNullable(told.get(estate))
                         .filter(t -> t.writtenAt().continues(read)));
@@ -107,8 +107,8 @@ final class HoldingProof {
     }
 
     /** Who can't read decides nothing, not even to give up a dead database. So it must not keep primacy for long. */
-    private static Optional<Revision> lastRead(EstateRuntime estate, Timing timing) {
-        return estate.sight().readWithin(timing.permit());
+    private static Optional<Revision> lastRead(EstateState estate, Timing timing) {
+        return estate.quorum().readWithin(timing.permit());
     }
 
     private static boolean onlyRenewed(EpochRecord read, EpochRecord now) {
@@ -124,7 +124,7 @@ final class HoldingProof {
      * @param asks for the record if it is another. Not for one that may be too long: other estates share the answer
      */
     private static Txn renewal(
-            EstateRuntime estate, Sessions.Proof session, boolean moves, long over, EpochRecord next, boolean asks) {
+            EstateState estate, Sessions.Proof session, boolean moves, long over, EpochRecord next, boolean asks) {
         EstateKey key = estate.key();
         String holder = QuorumDocuments.holder(estate.self(), next.epoch());
         Operation.Put beacon =

@@ -1,8 +1,8 @@
 package dev.siaga.primacy;
 
 import dev.siaga.engine.Engine;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.quorum.Moves;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.EpochRecord;
@@ -29,7 +29,7 @@ final class LossReport {
 
     private final Engine engine;
     private final Moves moves;
-    private final Remembered<AtomicReference<Candidate>> candidates = new Remembered<>(_ -> new AtomicReference<>());
+    private final PerEstate<AtomicReference<Candidate>> candidates = new PerEstate<>(_ -> new AtomicReference<>());
 
     LossReport(Engine engine, Moves moves) {
         this.engine = engine;
@@ -37,14 +37,14 @@ final class LossReport {
     }
 
     /** Answers what stands in the way: the city must not follow before this is at the quorum. */
-    Optional<String> beforeRewind(EstateRuntime estate, long epoch, Optional<Divergence> divergence) {
+    Optional<String> beforeRewind(EstateState estate, long epoch, Optional<Divergence> divergence) {
         return divergence
                 .filter(shown -> !moves.diverged(estate, epoch, engine.refine(estate, shown), isAll(estate, shown)))
                 .map(_ -> "the quorum did not take the note of what only this city had");
     }
 
     /** Whether the last primary itself was measured, from a position that it had. */
-    private static boolean isAll(EstateRuntime estate, Divergence shown) {
+    private static boolean isAll(EstateState estate, Divergence shown) {
         Snapshot now = estate.snapshot(estate.clock().now());
         long lost = now.permit().lastKnown().epoch();
         TimelineHistory timelines =
@@ -59,7 +59,7 @@ final class LossReport {
      * For a city that had to follow before a member ran, or before the engine knew the end. It needs no memory of that
      * moment, so it also works after a restart of the operator.
      */
-    void afterwards(EstateRuntime estate) {
+    void afterwards(EstateState estate) {
         long now = estate.clock().nanoTime();
         Optional<Candidate> found = estate.reading().moves().stream()
                 .filter(move ->
@@ -82,15 +82,15 @@ final class LossReport {
     }
 
     /** Patroni may have promoted another member after the last one was recorded. The recorded one counts also if its Pod is gone. */
-    private static Set<String> mayHaveBeenPrimary(EstateRuntime estate, PrimaryChange move) {
+    private static Set<String> mayHaveBeenPrimary(EstateState estate, PrimaryChange move) {
         return Stream.concat(
-                        estate.evidence().members().stream().map(Member::name),
+                        estate.observation().members().stream().map(Member::name),
                         move.primaries().before().map(LastPrimary::member).stream())
                 .collect(Collectors.toSet());
     }
 
     /** For the city that has the primary role: what its own old primaries had, when another of its members was promoted. */
-    void insideTheCity(EstateRuntime estate, TimelineHistory timelines) {
+    void insideTheCity(EstateState estate, TimelineHistory timelines) {
         for (PrimaryChange move : estate.reading().moves()) {
             if (move.to().equals(estate.self())
                     && (move.sameCity() || move.from().isEmpty())
@@ -117,7 +117,7 @@ final class LossReport {
         return move.primaries().before().filter(_ -> move.primaries().changed());
     }
 
-    private Optional<Divergence> byTag(EstateRuntime estate, Optional<LastPrimary> old, TimelineHistory.Branch fork) {
+    private Optional<Divergence> byTag(EstateState estate, Optional<LastPrimary> old, TimelineHistory.Branch fork) {
         return old.filter(primary -> primary.timeline() == fork.parent())
                 .flatMap(primary -> engine.divergenceAt(estate, fork, Set.of(primary.member())));
     }

@@ -1,6 +1,6 @@
 package dev.siaga.primacy;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.model.Timing;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -14,7 +14,7 @@ final class PermitRequest {
     private PermitRequest() {}
 
     /** Late is what failed, or took more than half a round of renewals. */
-    static <T> T timed(EstateRuntime estate, Supplier<T> request) {
+    static <T> T timed(EstateState estate, Supplier<T> request) {
         long due = estate.clock().nanoTime() + allowed(estate).toNanos();
         boolean inTime = false;
         try {
@@ -32,7 +32,7 @@ final class PermitRequest {
      * Renews the session first. The round waits for that, so the requests for a permit may show nothing of a slow API
      * server.
      */
-    static Optional<Sessions.Proof> session(Sessions sessions, Timing timing, List<EstateRuntime> estates) {
+    static Optional<Sessions.Proof> session(Sessions sessions, Timing timing, List<EstateState> estates) {
         try {
             return sessions.renew(
                     timing.lease(),
@@ -46,11 +46,11 @@ final class PermitRequest {
         }
     }
 
-    private static Duration allowed(EstateRuntime estate) {
+    private static Duration allowed(EstateState estate) {
         return estate.estate().timing().renewEvery().dividedBy(2);
     }
 
-    private static void late(EstateRuntime estate) {
+    private static void late(EstateState estate) {
         estate.reading()
                 .lastOf(estate.self())
                 .ifPresent(own -> estate.lastReign()

@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.LevelEntry;
 import dev.siaga.estate.Availabilities;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.incident.mirror.IncidentsElsewhere;
 import dev.siaga.operator.Conditions;
 import dev.siaga.quorum.MembersFinding;
@@ -86,7 +86,7 @@ final class PolicyStatusFactory {
 
     static FailoverPolicyStatus of(
             FailoverPolicy policy,
-            EstateRuntime estate,
+            EstateState estate,
             Snapshot s,
             RuleResult result,
             Optional<String> obstacle,
@@ -101,7 +101,7 @@ final class PolicyStatusFactory {
         IncidentsElsewhere elsewhere = IncidentsElsewhere.of(estate);
         Conditions known = conditions(policy, before);
         List<Condition> conditions = conditions(
-                known, s, readiness, estate.looks().freezeCover(s.estate().timing()), members);
+                known, s, readiness, estate.members().freezeCover(s.estate().timing()), members);
         return new FailoverPolicyStatus(
                 policy.getMetadata().getGeneration(),
                 holder(s).orElse(null),

@@ -3,7 +3,7 @@ package dev.siaga.primacy;
 import dev.siaga.city.WayWatcher;
 import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.GuardWatch;
 import dev.siaga.operator.Loop;
@@ -47,7 +47,7 @@ public class PrimacyLoops {
     private final GuardWatch guardWatch;
     private final QuorumReader reader;
     private final RenewalRounds rounds;
-    private final PrimacyKeeper keeper;
+    private final PermitRenewer keeper;
     private final EstateNews news;
     private final Refusals refusals;
     private final boolean enabled;
@@ -63,7 +63,7 @@ public class PrimacyLoops {
             GuardWatch guardWatch,
             QuorumReader reader,
             Sessions sessions,
-            PrimacyKeeper keeper,
+            PermitRenewer keeper,
             EstateNews news,
             Refusals refusals,
             @ConfigProperty(name = "siaga.loops", defaultValue = "true") boolean enabled,
@@ -115,7 +115,7 @@ public class PrimacyLoops {
     }
 
     /** Asked in the loop itself, since most do. What fails here fails in the look, too, and is told there. */
-    private boolean rests(EstateRuntime estate) {
+    private boolean rests(EstateState estate) {
         try {
             return engine.pollCanWait(estate);
         } catch (RuntimeException _) {
@@ -125,8 +125,8 @@ public class PrimacyLoops {
 
     private void submitDueJobs() {
         refusals.forgetOld();
-        for (EstateRuntime estate : estates.all()) {
-            if (estate.looks().lookDue(lookEvery) && !rests(estate)) {
+        for (EstateState estate : estates.all()) {
+            if (estate.members().lookDue(lookEvery) && !rests(estate)) {
                 WorkQueue.SHARED.submitIfIdle(priorityOfPoll(estate), this, estate.key(), () -> poll(estate));
             }
             checks.stream()
@@ -137,20 +137,20 @@ public class PrimacyLoops {
     }
 
     /** A permit is renewed only if the database was polled within the permit's duration. */
-    static WorkQueue.Priority priorityOfPoll(EstateRuntime estate) {
+    static WorkQueue.Priority priorityOfPoll(EstateState estate) {
         Duration recent = estate.estate().timing().permit().dividedBy(3);
-        return estate.permit() instanceof Permit.Primary && !estate.looks().lookedWithin(recent)
+        return estate.permit() instanceof Permit.Primary && !estate.members().polledWithin(recent)
                 ? WorkQueue.Priority.PERMIT
                 : estate.priority();
     }
 
-    private void poll(EstateRuntime estate) {
+    private void poll(EstateState estate) {
         guarded(estate, "reading the permit", keeper::learn);
         guarded(estate, "polling " + estate.estate().engine().name(), engine::poll);
         guarded(estate, "evaluating the poll", news::looked);
     }
 
-    private void guarded(EstateRuntime estate, String what, Consumer<EstateRuntime> work) {
+    private void guarded(EstateState estate, String what, Consumer<EstateState> work) {
         refusals.guard(estate.key().whose(), what, () -> work.accept(estate));
     }
 }

@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.CityState;
 import dev.siaga.rules.failover.eligibility.CandidateRanking;
 import dev.siaga.rules.failover.fencing.BrokenFence;
@@ -32,7 +32,7 @@ class PrimacyMetrics {
     private static final long TELL_EVERY = Duration.ofSeconds(1).toNanos();
 
     /** {@code lookedAt}: when the city's own Patroni cluster was last seen, or the estate first met without a sight of it. */
-    private record Row(EstateRuntime estate, Snapshot seen, Instant lookedAt) {}
+    private record Row(EstateState estate, Snapshot seen, Instant lookedAt) {}
 
     private record Told(Tags tags, Number number) {}
 
@@ -80,16 +80,16 @@ class PrimacyMetrics {
         commits = new CommitMetrics(registry);
     }
 
-    void update(EstateRuntime estate, Snapshot seen) {
+    void update(EstateState estate, Snapshot seen) {
         untilItEnds(estate, () -> measure(estate, seen));
         tellInTurn();
     }
 
-    private void untilItEnds(EstateRuntime estate, Runnable write) {
+    private void untilItEnds(EstateState estate, Runnable write) {
         estate.memory().untilTheEnd(this, write, () -> forget(estate.key()));
     }
 
-    private void measure(EstateRuntime estate, Snapshot seen) {
+    private void measure(EstateState estate, Snapshot seen) {
         if (!latest.containsKey(estate.key())) {
             expectMoves(estate.key());
         }
@@ -100,7 +100,7 @@ class PrimacyMetrics {
     }
 
     /** Takes over how an estate is now, if it was told of before. */
-    void see(EstateRuntime estate, Snapshot seen) {
+    void see(EstateState estate, Snapshot seen) {
         latest.computeIfPresent(estate.key(), (_, before) -> new Row(estate, seen, lookedAt(before, seen)));
         tellInTurn();
     }
@@ -126,13 +126,13 @@ class PrimacyMetrics {
         rows(fence, r -> own(r, r.seen.ineligibleReason().isEmpty() ? 1 : 0));
         rows(unconfirmed, r -> own(r, awaitsConfirmation(r.seen) ? 1 : 0));
         rows(candidates, PrimacyMetrics::successors);
-        rows(witness, r -> r.estate.affairs().witnessAnswers().stream().flatMap(answers -> own(r, answers ? 1 : 0)));
+        rows(witness, r -> r.estate.health().witnessAnswers().stream().flatMap(answers -> own(r, answers ? 1 : 0)));
         losses.tell();
         commits.tell();
     }
 
     /** Counts a decision that differs from the one before: an estate whose decisions flap is one that something keeps from settling. */
-    void decided(EstateRuntime estate, Reason reason) {
+    void decided(EstateState estate, Reason reason) {
         Tags tags = tags(estate.key()).and("reason", reason.word());
         untilItEnds(estate, () -> registry.counter("siaga.decisions", tags).increment());
     }
@@ -150,7 +150,7 @@ class PrimacyMetrics {
     }
 
     /** A move is counted by the city that became primary, when its primary is first seen. Its outage may end later. */
-    private void countMoves(EstateRuntime estate) {
+    private void countMoves(EstateState estate) {
         Tags tags = tags(estate.key());
         for (PrimaryChange move : estate.reading().moves().reversed()) {
             boolean own = estate.self().equals(move.to()) && move.from().isPresent();
@@ -164,7 +164,7 @@ class PrimacyMetrics {
         }
     }
 
-    private static boolean isNew(Map<EstateKey, Long> last, EstateRuntime estate, PrimaryChange move) {
+    private static boolean isNew(Map<EstateKey, Long> last, EstateState estate, PrimaryChange move) {
         boolean fresh = move.epoch() > last.getOrDefault(estate.key(), 0L);
         last.merge(estate.key(), move.epoch(), Math::max);
         return fresh;

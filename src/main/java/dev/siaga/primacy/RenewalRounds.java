@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Refusals;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.model.Permit;
@@ -30,7 +30,7 @@ final class RenewalRounds {
     private static final int THREADS = 32;
 
     private final Sessions sessions;
-    private final PrimacyKeeper keeper;
+    private final PermitRenewer keeper;
     private final Refusals refusals;
 
     /** Two pools, so that no permit waits behind the heartbeats of standby cities. */
@@ -39,9 +39,9 @@ final class RenewalRounds {
     private final Executor ofStandbys = pool("siaga-heartbeat-");
     private final Set<EstateKey> underWay = ConcurrentHashMap.newKeySet();
     private final Map<Duration, Long> renewedAt = new HashMap<>();
-    private final Set<EstateRuntime> begun = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Set<EstateState> begun = Collections.newSetFromMap(new WeakHashMap<>());
 
-    RenewalRounds(Sessions sessions, PrimacyKeeper keeper, Refusals refusals) {
+    RenewalRounds(Sessions sessions, PermitRenewer keeper, Refusals refusals) {
         this.sessions = sessions;
         this.keeper = keeper;
         this.refusals = refusals;
@@ -59,14 +59,14 @@ final class RenewalRounds {
         return pool;
     }
 
-    void turn(Collection<EstateRuntime> estates) {
+    void turn(Collection<EstateState> estates) {
         estates.stream()
                 .collect(
                         Collectors.groupingBy(estate -> estate.estate().timing().lease()))
                 .forEach(this::turn);
     }
 
-    private void turn(Duration lease, List<EstateRuntime> estates) {
+    private void turn(Duration lease, List<EstateState> estates) {
         long every = estates.stream()
                 .mapToLong(estate -> estate.estate().timing().renewEvery().toNanos())
                 .min()
@@ -81,13 +81,13 @@ final class RenewalRounds {
     }
 
     /** An operator that has just started may find a permit that ends soon. So a new estate doesn't wait for the next round. */
-    private boolean isNew(EstateRuntime estate) {
+    private boolean isNew(EstateState estate) {
         return !begun.contains(estate)
                 && estate.reading().holder().isPresent()
-                && estate.looks().lookedWithin(estate.estate().timing().permit());
+                && estate.members().polledWithin(estate.estate().timing().permit());
     }
 
-    private void renew(Duration lease, List<EstateRuntime> estates) {
+    private void renew(Duration lease, List<EstateState> estates) {
         estates.stream().filter(this::isNew).forEach(begun::add);
         session(estates)
                 .ifPresentOrElse(
@@ -100,7 +100,7 @@ final class RenewalRounds {
     }
 
     /** In a fixed order, a busy operator would leave out the same estates until their permits end. */
-    static List<EstateRuntime> byEndOfPermit(List<EstateRuntime> estates) {
+    static List<EstateState> byEndOfPermit(List<EstateState> estates) {
         // Each is asked once: a sort fails if its keys change under it.
         return estates.stream()
                 .map(estate -> Map.entry(estate, end(estate)))
@@ -109,14 +109,14 @@ final class RenewalRounds {
                 .toList();
     }
 
-    private static Instant end(EstateRuntime estate) {
+    private static Instant end(EstateState estate) {
         return estate.permit() instanceof Permit.Primary held
                         && !held.endedAt(estate.clock().now())
                 ? held.until()
                 : Instant.MAX;
     }
 
-    private Optional<Sessions.Proof> session(List<EstateRuntime> estates) {
+    private Optional<Sessions.Proof> session(List<EstateState> estates) {
         String session = "the session at the quorum";
         try {
             Optional<Sessions.Proof> proof =
@@ -129,7 +129,7 @@ final class RenewalRounds {
         }
     }
 
-    private void renew(EstateRuntime estate, Sessions.Proof session) {
+    private void renew(EstateState estate, Sessions.Proof session) {
         if (underWay.add(estate.key())) {
             (estate.reading().heldBy(estate.self()).isPresent() ? ofPrimaries : ofStandbys).execute(() -> {
                 try {

@@ -1,6 +1,6 @@
 package dev.siaga.primacy;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverConditions;
@@ -30,11 +30,11 @@ final class RenewedRecord {
     private RenewedRecord() {}
 
     /** The record follows the primary. Whoever suspected the holder is told that it lives, unless its database doesn't. */
-    static EpochRecord of(EstateRuntime estate, EpochRecord last, Timing timing) {
-        Observation seen = estate.evidence();
+    static EpochRecord of(EstateState estate, EpochRecord last, Timing timing) {
+        Observation seen = estate.observation();
         Optional<Member.Running> primary = seen.running(Member.Role.PRIMARY)
                 .filter(p -> SystemIdMismatch.counts(last, p.systemIdentifier(), p.position()))
-                .filter(_ -> !estate.looks().starts().hasOlderData());
+                .filter(_ -> !estate.members().starts().hasOlderData());
         FailoverConditions before = last.conditions();
         Optional<String> fenceFault = estate.fenceFault(before.fenceFault());
         if (primary.isEmpty()) {
@@ -78,8 +78,8 @@ final class RenewedRecord {
     }
 
     /** The primary had stopped by the last poll, so the whole RPO before that is left for replication lag. */
-    static FailoverConditions withoutPrimary(EstateRuntime estate, FailoverConditions conditions) {
-        return estate.evidence() instanceof Observation.Observed poll
+    static FailoverConditions withoutPrimary(EstateState estate, FailoverConditions conditions) {
+        return estate.observation() instanceof Observation.Observed poll
                 ? estate.polled()
                         .since(poll.at().minus(estate.estate().timing().recoveryPoint()))
                         .map(conditions::withFloorAtMost)
@@ -87,14 +87,14 @@ final class RenewedRecord {
                 : conditions;
     }
 
-    private static boolean commitsWait(EstateRuntime estate, Snapshot s) {
+    private static boolean commitsWait(EstateState estate, Snapshot s) {
         return s.streams().notWaiting().isEmpty()
                 && (s.streams().fewerThanNeeded().compareTo(UNVERIFIED) < 0
-                        || estate.streams().commits().confirmedBySql());
+                        || estate.replication().commits().confirmedBySql());
     }
 
     /** While commits wait, WAL that no other city has was never acknowledged. It doesn't count against the RPO. */
-    private static Lsn acknowledged(EstateRuntime estate, EpochRecord record) {
+    private static Lsn acknowledged(EstateState estate, EpochRecord record) {
         return Stream.concat(
                         Stream.of(record.floor()),
                         estate.reading().beacons().values().stream()
@@ -105,7 +105,7 @@ final class RenewedRecord {
     }
 
     /** The timeline of the primary began in the epoch of this record, unless an earlier one has it: the renewal proves who holds it. */
-    private static TimelineHistory lineage(EstateRuntime estate, EpochRecord record, Member.Running primary) {
+    private static TimelineHistory lineage(EstateState estate, EpochRecord record, Member.Running primary) {
         return estate.timeline()
                 .began()
                 .filter(b -> primary.timeline() == b.timeline())

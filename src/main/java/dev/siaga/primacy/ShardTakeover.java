@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.Shards;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.Announcer;
@@ -187,14 +187,14 @@ class ShardTakeover {
      * Whether this replica has seen the database and the quorum, and has renewed the permit if one runs. It must have
      * followed the estate for a while: without earlier WAL positions it would report a replication lag that isn't there.
      */
-    private static boolean isReady(EstateRuntime estate) {
+    private static boolean isReady(EstateState estate) {
         Duration permit = estate.estate().timing().permit();
         boolean needsRenewal = estate.permit() instanceof Permit.Primary held
                 && !held.endedAt(estate.clock().now());
-        return !estate.sight().isNew()
+        return !estate.quorum().isNew()
                 && estate.permitSight().known()
-                && estate.looks().lookedWithin(permit)
-                && estate.sight().readWithin(permit).isPresent()
+                && estate.members().polledWithin(permit)
+                && estate.quorum().readWithin(permit).isPresent()
                 && (!needsRenewal || estate.permitSight().renewedWithin(permit));
     }
 

@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.engine.Engine;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.rules.failover.fencing.Fence;
@@ -31,7 +31,7 @@ public class StandingBy {
     }
 
     /** Rewrites the permit as ended, early enough that also a member whose clock is behind may not renew from now on, and as closed. */
-    public boolean stepDown(EstateRuntime estate, long epoch, Reason reason) {
+    public boolean stepDown(EstateState estate, long epoch, Reason reason) {
         Permits.Stored stored = PermitRequest.timed(estate, () -> permits.read(estate.key()));
         Instant now = estate.clock().now();
         if (!(stored.permit() instanceof Permit.Primary held) || held.epoch() != epoch || held.endedAt(now)) {
@@ -53,7 +53,7 @@ public class StandingBy {
      * Has the API server keep this city on standby, before a planned move makes it one: nobody can undo that then, and no time is lost with it while no city writes.
      * Answers whether it does so by now.
      */
-    public boolean willStay(EstateRuntime estate, long epoch, Instant move) {
+    public boolean willStay(EstateState estate, long epoch, Instant move) {
         if (estate.permit() instanceof Permit.Primary known && known.handing().equals(Optional.of(move))) {
             return estate.permitSight().keptOnStandby(estate.clock().now());
         }
@@ -62,18 +62,18 @@ public class StandingBy {
     }
 
     /** Whether the API server lets this city follow another one: it refuses that while the permit is open, though it has run out, for it has no clock. */
-    public boolean mayTurn(EstateRuntime estate) {
+    public boolean mayTurn(EstateState estate) {
         return !(estate.permit() instanceof Permit.Primary last)
                 || last.closed()
                 || permits.seal(estate, permits.read(estate.key()));
     }
 
     /** Lets the city leave standby again: the planned move is over, and it goes on as primary. */
-    public void mayLeave(EstateRuntime estate, long epoch) {
+    public void mayLeave(EstateState estate, long epoch) {
         rewrite(estate, epoch, Optional.empty());
     }
 
-    private void rewrite(EstateRuntime estate, long epoch, Optional<Instant> move) {
+    private void rewrite(EstateState estate, long epoch, Optional<Instant> move) {
         Permits.Stored stored = permits.read(estate.key());
         if (stored.permit() instanceof Permit.Primary held
                 && held.epoch() == epoch
@@ -85,7 +85,7 @@ public class StandingBy {
     }
 
     /** Says that this city's data is made anew: until it is a standby again, no member may hold the lock. */
-    public boolean reclone(EstateRuntime estate, FailoverDecision.Reclone decision) {
+    public boolean reclone(EstateState estate, FailoverDecision.Reclone decision) {
         long epoch = decision.epoch();
         Permits.Stored stored = permits.read(estate.key());
         if (stored.permit() instanceof Permit.Recloning) {
@@ -107,7 +107,7 @@ public class StandingBy {
      * A fork is told before a city follows, but removed WAL and a diverged standby only afterwards. So its permit doesn't show whether it was
      * cloned since, as by another replica while this one slept: only a decision of this moment counts.
      */
-    private static boolean anew(EstateRuntime estate, FailoverDecision.Reclone decision) {
+    private static boolean anew(EstateState estate, FailoverDecision.Reclone decision) {
         return (decision.reason() == Reason.WAL_REMOVED || decision.reason() == Reason.DIVERGED)
                 && decision.olderThan().isAfter(estate.clock().now());
     }
@@ -117,13 +117,13 @@ public class StandingBy {
      * recovery behind a standby configuration. What another replica has begun to make anew only {@link #recloned} ends. In a planned move the permit is still renewed, and no city writes: if a renewal comes
      * between the two steps of this, it is done again at once.
      */
-    public boolean markStandby(EstateRuntime estate, long epoch) {
+    public boolean markStandby(EstateState estate, long epoch) {
         Optional<Instant> move = keepingMove(estate);
         return markStandby(estate, epoch, move) || move.isPresent() && markStandby(estate, epoch, move);
     }
 
     /** @param move since when nobody can undo what makes this city a standby: as long as the permit names it */
-    private boolean markStandby(EstateRuntime estate, long epoch, Optional<Instant> move) {
+    private boolean markStandby(EstateState estate, long epoch, Optional<Instant> move) {
         Permits.Stored stored = permits.read(estate.key());
         if (stored.permit() instanceof Permit.Primary former && former.epoch() < epoch && !former.closed()) {
             // An operator that slept may still have the promotion on its way, and a permit to stand by would guard it.
@@ -145,18 +145,18 @@ public class StandingBy {
     }
 
     /** The same, once all of the city's data has been made anew. */
-    public boolean recloned(EstateRuntime estate, long epoch) {
+    public boolean recloned(EstateState estate, long epoch) {
         Permits.Stored stored = permits.read(estate.key());
         boolean done = stored.permit() instanceof Permit.Recloning
                 && stored.permit().epoch() <= epoch
                 && standby(estate, stored, epoch);
         if (done) {
-            estate.streams().stalls().recloned();
+            estate.replication().stalls().recloned();
         }
         return done;
     }
 
-    private boolean standby(EstateRuntime estate, Permits.Stored stored, long epoch) {
+    private boolean standby(EstateState estate, Permits.Stored stored, long epoch) {
         boolean done = write(estate, stored, new Permit.Standby(epoch));
         if (done) {
             guard.ensureIfDue(estate);
@@ -168,16 +168,16 @@ public class StandingBy {
      * A member of a city without a leader may have read the configuration before it said standby, and its wish for the lock be on its way: the
      * permit to stand by would grant it, and the member promote itself. Within the grace such a wish has come to its end.
      */
-    private static boolean settled(EstateRuntime estate) {
-        return estate.looks().standingByFor().compareTo(grace(estate)) >= 0;
+    private static boolean settled(EstateState estate) {
+        return estate.members().standingByFor().compareTo(grace(estate)) >= 0;
     }
 
-    private static Duration grace(EstateRuntime estate) {
-        return estate.estate().timing().fenceGrace(estate.evidence());
+    private static Duration grace(EstateState estate) {
+        return estate.estate().timing().fenceGrace(estate.observation());
     }
 
     /** How long this decision's act waits when all is well: only a city that was primary in an earlier epoch has to be {@link #settled}. */
-    static Duration plannedWait(EstateRuntime estate, FailoverDecision decision) {
+    static Duration plannedWait(EstateState estate, FailoverDecision decision) {
         return decision instanceof FailoverDecision.MarkStandby mark
                         && estate.permit() instanceof Permit.Primary former
                         && former.epoch() < mark.epoch()
@@ -189,15 +189,15 @@ public class StandingBy {
      * A holder may leave standby until its permit is closed, and the API server has taken notice of that: what was seen before may be undone, and
      * Patroni's members may answer with what they read before.
      */
-    private boolean standsByForGood(EstateRuntime estate) {
+    private boolean standsByForGood(EstateState estate) {
         return estate.permitSight().closedFor().compareTo(Fence.ADMISSION_LAG) >= 0
                 && engine.configuredAsStandby(estate.local());
     }
 
     /** When the planned move began that keeps this city on standby. What was seen before the API server did so may have been undone. */
-    private Optional<Instant> keepingMove(EstateRuntime estate) {
+    private Optional<Instant> keepingMove(EstateState estate) {
         return estate.permit() instanceof Permit.Primary handing
-                        && estate.evidence() instanceof Observation.Observed seen
+                        && estate.observation() instanceof Observation.Observed seen
                         && estate.permitSight().keptOnStandby(seen.at())
                         && engine.configuredAsStandby(estate.local())
                 ? handing.handing()
@@ -205,7 +205,7 @@ public class StandingBy {
     }
 
     /** Writes the next permit over the one that was read, and makes it the one this replica goes by; false when another wrote first. */
-    private boolean write(EstateRuntime estate, Permits.Stored stored, Permit next) {
+    private boolean write(EstateState estate, Permits.Stored stored, Permit next) {
         boolean done = permits.replace(
                 estate.key(),
                 estate.self().name(),

@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.fence.Permits;
 import dev.siaga.rules.failover.model.Permit;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -35,7 +35,7 @@ public class Takeover {
         }
         Optional<EstateKey> awaited = estates.all().stream()
                 .filter(estate -> !estate.stopped() && !renewed(estate) && mayRun(estate) && runs(estate))
-                .map(EstateRuntime::key)
+                .map(EstateState::key)
                 .findFirst();
         if (awaited.isEmpty()) {
             done = true;
@@ -43,16 +43,16 @@ public class Takeover {
         return awaited;
     }
 
-    private static boolean renewed(EstateRuntime estate) {
+    private static boolean renewed(EstateState estate) {
         return estate.permitSight().renewedWithin(estate.estate().timing().permit());
     }
 
-    private static boolean mayRun(EstateRuntime estate) {
+    private static boolean mayRun(EstateState estate) {
         return !estate.permitSight().known() || estate.permit() instanceof Permit.Primary held && !held.closed();
     }
 
     /** Asked anew: who has no session at the quorum doesn't see what other replicas write. */
-    private boolean runs(EstateRuntime estate) {
+    private boolean runs(EstateState estate) {
         try {
             return permits.read(estate.key()).permit() instanceof Permit.Primary held
                     && !held.endedAt(estate.clock().now());

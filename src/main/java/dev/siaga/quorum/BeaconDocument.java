@@ -5,7 +5,7 @@ import static dev.siaga.quorum.Numbers.optional;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.siaga.estate.QuorumSight;
+import dev.siaga.estate.QuorumCache;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.traffic.CityTraffic;
@@ -80,7 +80,7 @@ record BeaconDocument(
                 unreplayed == null ? 0 : Math.max(0, unreplayed));
     }
 
-    static BeaconDocument of(Heartbeat b, QuorumSight.Reported sight, CityTraffic traffic, CityFindings findings) {
+    static BeaconDocument of(Heartbeat b, QuorumCache.Reported sight, CityTraffic traffic, CityFindings findings) {
         return new BeaconDocument(
                 b.city().name(),
                 b.role(),
@@ -110,8 +110,8 @@ record BeaconDocument(
                 b.standing().primaryUnreachable() ? true : null);
     }
 
-    QuorumSight.Reported sight() {
-        return new QuorumSight.Reported(lookedAt, setBack);
+    QuorumCache.Reported sight() {
+        return new QuorumCache.Reported(lookedAt, setBack);
     }
 
     CityTraffic parseTraffic() {

@@ -1,8 +1,8 @@
 package dev.siaga.quorum;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.rules.slo.CityCounts;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -19,13 +19,13 @@ public class CountsHearing {
         record Deaf(String why) implements Heard {}
     }
 
-    private final Remembered<CityCountsReader> ears;
+    private final PerEstate<CityCountsReader> ears;
 
     public CountsHearing(EtcdClient etcd) {
-        ears = new Remembered<>(estate -> new CityCountsReader(etcd, CityCountsWriter.prefix(estate.key())));
+        ears = new PerEstate<>(estate -> new CityCountsReader(etcd, CityCountsWriter.prefix(estate.key())));
     }
 
-    public Heard hear(EstateRuntime estate, String slo, List<String> cities) {
+    public Heard hear(EstateState estate, String slo, List<String> cities) {
         return ears.of(estate).hear(slo, cities);
     }
 }

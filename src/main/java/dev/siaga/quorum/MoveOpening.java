@@ -1,6 +1,6 @@
 package dev.siaga.quorum;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.LastPrimary;
@@ -19,9 +19,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** What a city knows of a move at the moment when it wins the epoch. */
-record MoveOpening(EstateRuntime estate, QuorumReading seen, long epoch, String reason) {
+record MoveOpening(EstateState estate, QuorumReading seen, long epoch, String reason) {
     MoveDocument document() {
-        Optional<Member.Running> designated = estate.evidence().designated();
+        Optional<Member.Running> designated = estate.observation().designated();
         Loss loss = loss(designated.map(Member.Running::position).orElse(Lsn.ZERO));
         return new MoveDocument(
                 epoch,
@@ -62,7 +62,7 @@ record MoveOpening(EstateRuntime estate, QuorumReading seen, long epoch, String 
     private Instant startedAt() {
         Instant lastSign = estate.clock()
                 .now()
-                .minus(estate.sight().holderSilentFor())
+                .minus(estate.quorum().holderSilentFor())
                 .minus(seen.epoch().map(EpochRecord::down).orElse(Duration.ZERO));
         return seen.epoch()
                 .filter(_ -> !is(Reason.ADOPTED) && !is(Reason.QUORUM_WIPED))
@@ -129,12 +129,12 @@ record MoveOpening(EstateRuntime estate, QuorumReading seen, long epoch, String 
                         e,
                         mine,
                         estate.estate().timing().renewEvery(),
-                        estate.sight()
+                        estate.quorum()
                                 .arrivals()
                                 .lag(mine)
                                 .filter(lag -> !lag.more())
                                 .map(Lag::age),
-                        estate.sight().arrivals().bytesPerSecond()))
+                        estate.quorum().arrivals().bytesPerSecond()))
                 .orElseGet(() -> new Loss.Known(
                         seen.epoch().map(e -> e.position().aheadOf(mine)).orElse(0L)));
     }

@@ -8,7 +8,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.LastPrimary;
@@ -38,7 +38,7 @@ public class Moves {
     }
 
     /** What the winner of an epoch writes in the step that wins it. */
-    public static Operation.Put opening(EstateRuntime estate, QuorumReading seen, long epoch, String reason) {
+    public static Operation.Put opening(EstateState estate, QuorumReading seen, long epoch, String reason) {
         return put(estate, new MoveOpening(estate, seen, epoch, reason).document());
     }
 
@@ -47,8 +47,8 @@ public class Moves {
      * wait for those standbys, so the end of the outage may be noted by a later call. Only the holder may: a city that has lost the epoch since it
      * looked would call others to a primary that is none.
      */
-    public boolean complete(EstateRuntime estate, long epoch) {
-        Optional<Member.Running> primary = estate.evidence().running(Member.Role.PRIMARY);
+    public boolean complete(EstateState estate, long epoch) {
+        Optional<Member.Running> primary = estate.observation().running(Member.Role.PRIMARY);
         Optional<Instant> writable =
                 estate.lastReign().outages().in(epoch).writable().map(Outage.End::at);
         boolean news = estate.reading()
@@ -100,7 +100,7 @@ public class Moves {
      *
      * @param ofLastPrimary whether the last primary itself was measured. What other members have is only a lower bound
      */
-    public boolean diverged(EstateRuntime estate, long holder, Divergence divergence, boolean ofLastPrimary) {
+    public boolean diverged(EstateState estate, long holder, Divergence divergence, boolean ofLastPrimary) {
         return stored(estate, lostIn(estate, holder))
                 .filter(at -> at.move().toldByOldPrimary()
                         || at.move().planned()
@@ -116,7 +116,7 @@ public class Moves {
     }
 
     /** Notes what the old primary of an epoch's failover had, where the loss is still unknown or only a range. */
-    public void measured(EstateRuntime estate, long epoch, Divergence ofLastPrimary) {
+    public void measured(EstateState estate, long epoch, Divergence ofLastPrimary) {
         stored(estate, epoch)
                 .filter(at -> at.move().divergedBytes() == null)
                 .ifPresent(at -> etcd.applied(
@@ -126,7 +126,7 @@ public class Moves {
     }
 
     /** Notes the transactions that only this city had committed when it lost primacy to that epoch. */
-    public void listed(EstateRuntime estate, long epoch, PrimaryChange.Transactions lost) {
+    public void listed(EstateState estate, long epoch, PrimaryChange.Transactions lost) {
         stored(estate, epoch)
                 .ifPresent(at -> etcd.applied(
                         Txn.when(at.unchanged(estate.key()))
@@ -135,7 +135,7 @@ public class Moves {
     }
 
     /** The epoch that another won from this city. While it was away primacy may have gone on. */
-    private static long lostIn(EstateRuntime estate, long holder) {
+    private static long lostIn(EstateState estate, long holder) {
         long last = estate.permit().lastKnown().epoch();
         return estate.reading().moves().stream()
                 .filter(move ->
@@ -152,7 +152,7 @@ public class Moves {
         }
     }
 
-    private Optional<Stored> stored(EstateRuntime estate, long epoch) {
+    private Optional<Stored> stored(EstateState estate, long epoch) {
         return etcd.get(estate.key().moveKey(epoch), estate.patience())
                         instanceof QuorumAnswer.Answered<Optional<KeyValue>>(Optional<KeyValue> pair, Revision _)
                 ? pair.flatMap(p -> QuorumDocuments.read(p.value(), MoveDocument.class)
@@ -160,7 +160,7 @@ public class Moves {
                 : Optional.empty();
     }
 
-    private static Operation.Put put(EstateRuntime estate, MoveDocument move) {
+    private static Operation.Put put(EstateState estate, MoveDocument move) {
         return new Operation.Put(estate.key().moveKey(move.epoch()), QuorumDocuments.write(move), 0);
     }
 }

@@ -7,7 +7,7 @@ import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.OutageSight;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.Outage;
@@ -28,7 +28,7 @@ public final class Outages {
     }
 
     /** Records what this replica has seen. Only the holder may: afterwards the outage belongs to the next epoch. */
-    public void record(EstateRuntime estate) {
+    public void record(EstateState estate) {
         QuorumReading reading = estate.reading();
         reading.heldBy(estate.self())
                 .ifPresent(held -> reading.move(held.epoch()).ifPresent(move -> {
@@ -43,12 +43,12 @@ public final class Outages {
     }
 
     /** Notes how much WAL the old primary had beyond the fork of a failover inside this city. */
-    public void measured(EstateRuntime estate, TimelineHistory.Branch fork, long bytes) {
+    public void measured(EstateState estate, TimelineHistory.Branch fork, long bytes) {
         amend(estate, fork, row -> row.measured(bytes));
     }
 
     /** Notes the transactions in that WAL. Each member reports what it had, and the old primary had most. */
-    public void listed(EstateRuntime estate, TimelineHistory.Branch fork, PrimaryChange.Transactions lost) {
+    public void listed(EstateState estate, TimelineHistory.Branch fork, PrimaryChange.Transactions lost) {
         amend(
                 estate,
                 fork,
@@ -59,7 +59,7 @@ public final class Outages {
                         : row.listed(lost));
     }
 
-    private void amend(EstateRuntime estate, TimelineHistory.Branch fork, UnaryOperator<Outage> amended) {
+    private void amend(EstateState estate, TimelineHistory.Branch fork, UnaryOperator<Outage> amended) {
         change(
                 estate,
                 rows -> rows.stream()
@@ -68,7 +68,7 @@ public final class Outages {
                 List.of());
     }
 
-    private void change(EstateRuntime estate, UnaryOperator<List<Outage>> changed, List<Compare> conditions) {
+    private void change(EstateState estate, UnaryOperator<List<Outage>> changed, List<Compare> conditions) {
         String key = estate.key().prefix() + OutagesDocument.NAME;
         List<Outage> known = estate.reading().outages();
         if (changed.apply(known).equals(known)

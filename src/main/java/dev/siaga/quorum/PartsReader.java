@@ -6,7 +6,7 @@ import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.OperatorClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,10 +47,10 @@ final class PartsReader {
     }
 
     /** As many estates together as one transaction can read. */
-    List<List<EstateRuntime>> batches(Iterable<EstateRuntime> estates) {
-        List<List<EstateRuntime>> batches = new ArrayList<>();
+    List<List<EstateState>> batches(Iterable<EstateState> estates) {
+        List<List<EstateState>> batches = new ArrayList<>();
         int room = 0;
-        for (EstateRuntime estate : estates) {
+        for (EstateState estate : estates) {
             int questions = questions(estate).size();
             if (questions > room) {
                 batches.add(new ArrayList<>());
@@ -62,7 +62,7 @@ final class PartsReader {
         return batches;
     }
 
-    private List<Operation> questions(EstateRuntime estate) {
+    private List<Operation> questions(EstateState estate) {
         EstateParts.Subject subject = EstateParts.Subject.of(estate);
         Asked last = asked.get(estate.key());
         if (last == null || !last.of().equals(subject)) {
@@ -72,7 +72,7 @@ final class PartsReader {
         return last.questions();
     }
 
-    QuorumAnswer<Map<EstateKey, List<KeyValue>>> read(List<EstateRuntime> estates) {
+    QuorumAnswer<Map<EstateKey, List<KeyValue>>> read(List<EstateState> estates) {
         List<List<Operation>> parts =
                 estates.stream().map(estate -> unrefused(questions(estate))).toList();
         List<Operation> all = parts.size() == 1
@@ -132,8 +132,8 @@ final class PartsReader {
     }
 
     /** After an answer that came too late or was too long, though the quorum answers: asks for each part alone, and refuses those that it is due to. */
-    void findTooLong(List<EstateRuntime> estates) {
-        for (EstateRuntime estate : estates) {
+    void findTooLong(List<EstateState> estates) {
+        for (EstateState estate : estates) {
             for (Operation question : questions(estate)) {
                 if (!refused.containsKey(question) && !judgedAlone(estate.key(), question)) {
                     return;

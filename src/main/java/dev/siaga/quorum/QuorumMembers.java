@@ -60,6 +60,6 @@ public class QuorumMembers {
         QuorumLayout polled = QuorumLayout.of(etcd.voters(EACH).values());
         layout = polled.after(lastPoll);
         lastPoll = polled;
-        estates.all().forEach(estate -> estate.affairs().witnessAnswers(layout.witnessAnswers(estate.estate())));
+        estates.all().forEach(estate -> estate.health().witnessAnswers(layout.witnessAnswers(estate.estate())));
     }
 }

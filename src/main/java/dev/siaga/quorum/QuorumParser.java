@@ -2,8 +2,8 @@ package dev.siaga.quorum;
 
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.estate.QuorumCache;
 import dev.siaga.estate.QuorumReading;
-import dev.siaga.estate.QuorumSight;
 import dev.siaga.quorum.QuorumDocuments.EpochDocument;
 import dev.siaga.quorum.QuorumDocuments.HolderDocument;
 import dev.siaga.rules.failover.model.EpochRecord;
@@ -40,7 +40,7 @@ public final class QuorumParser {
     private QuorumReading lastReading = QuorumReading.EMPTY;
 
     /** All that one city tells. */
-    private record Told(Heartbeat beacon, CityTraffic traffic, CityFindings findings, QuorumSight.Reported sight) {}
+    private record Told(Heartbeat beacon, CityTraffic traffic, CityFindings findings, QuorumCache.Reported sight) {}
 
     public QuorumParser(EstateKey estate) {
         this.prefix = estate.prefix();

@@ -6,7 +6,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.rules.words.Shorter;
@@ -95,11 +95,11 @@ public class QuorumReader {
     }
 
     private void read() {
-        List<EstateRuntime> all = List.copyOf(estates.all());
+        List<EstateState> all = List.copyOf(estates.all());
         if (all.isEmpty()) {
             return;
         }
-        List<List<EstateRuntime>> batches = parts.batches(all);
+        List<List<EstateState>> batches = parts.batches(all);
         boolean byParts = batches.size() == 1 || parts.refused() > 0 || clock.nanoTime() - apartSince < apart.toNanos();
         boolean heard = byParts ? readApart(batches) : readTogether(all);
         heardTogether = heard && !byParts;
@@ -114,9 +114,9 @@ public class QuorumReader {
         readings.keySet().retainAll(parsers.keySet());
     }
 
-    private boolean readApart(List<List<EstateRuntime>> batches) {
+    private boolean readApart(List<List<EstateState>> batches) {
         Optional<String> silence = Optional.empty();
-        for (List<EstateRuntime> batch : batches) {
+        for (List<EstateState> batch : batches) {
             if (silence.isEmpty()) {
                 silence = heard(batch);
                 if (silence.isPresent() && answersOthers(batch)) {
@@ -130,18 +130,18 @@ public class QuorumReader {
     }
 
     /** A quorum that takes writes and tells nothing time after time isn't silent: its answer is too long to be read, or to come in time. */
-    private boolean answersOthers(List<EstateRuntime> batch) {
+    private boolean answersOthers(List<EstateState> batch) {
         return silentLooks >= SILENT_LOOKS && tookWriteInSilence(batch);
     }
 
-    private boolean tookWriteInSilence(List<EstateRuntime> some) {
-        return some.stream().anyMatch(estate -> estate.sight().tookWriteSince(silentSince));
+    private boolean tookWriteInSilence(List<EstateState> some) {
+        return some.stream().anyMatch(estate -> estate.quorum().tookWriteSince(silentSince));
     }
 
     /** Why they weren't. */
-    private Optional<String> heard(List<EstateRuntime> batch) {
+    private Optional<String> heard(List<EstateState> batch) {
         long asked = clock.nanoTime();
-        batch.forEach(estate -> estate.sight().asked(asked));
+        batch.forEach(estate -> estate.quorum().asked(asked));
         return switch (parts.read(batch)) {
             case QuorumAnswer.Answered<Map<EstateKey, List<KeyValue>>>(var pairs, Revision revision) -> {
                 batch.forEach(
@@ -152,9 +152,9 @@ public class QuorumReader {
         };
     }
 
-    private boolean readTogether(List<EstateRuntime> all) {
+    private boolean readTogether(List<EstateState> all) {
         long asked = clock.nanoTime();
-        all.forEach(estate -> estate.sight().asked(asked));
+        all.forEach(estate -> estate.quorum().asked(asked));
         switch (documents.read()) {
             case QuorumAnswer.Answered<Set<String>>(Set<String> changed, Revision revision) -> {
                 readings.keySet().removeIf(estate -> changed.contains(estate.prefix()));
@@ -194,18 +194,18 @@ public class QuorumReader {
      * and the wait for its fence would begin seconds late. So this runs beside the reads.
      */
     public void glimpse() {
-        List<EstateRuntime> waiting = estates.all().stream()
-                .filter(estate -> estate.sight().wantsGlimpse())
+        List<EstateState> waiting = estates.all().stream()
+                .filter(estate -> estate.quorum().wantsGlimpse())
                 .toList();
         if (!waiting.isEmpty()) {
             etcd.reached(GLIMPSE)
                     .ifPresent(
-                            reached -> waiting.forEach(estate -> estate.sight().glimpsed(reached)));
+                            reached -> waiting.forEach(estate -> estate.quorum().glimpsed(reached)));
         }
     }
 
     /** Reads one estate now, after an act that changed it. */
-    public void refresh(EstateRuntime estate) {
+    public void refresh(EstateState estate) {
         heard(List.of(estate)).ifPresent(estate::quorumSilent);
     }
 
@@ -213,7 +213,7 @@ public class QuorumReader {
      * The same for a renewal that went by an old reading. That happens to all estates together, when another replica
      * renews too or the quorum was slow. So they share the next read of all estates, if one request serves all.
      */
-    public void catchUp(EstateRuntime estate) {
+    public void catchUp(EstateState estate) {
         if (heardTogether) {
             long before = readsBegun.get();
             readAllUnless(() -> readsBegun.get() != before);

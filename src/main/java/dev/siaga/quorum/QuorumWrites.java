@@ -2,7 +2,7 @@ package dev.siaga.quorum;
 
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverConditions;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -22,11 +22,11 @@ public final class QuorumWrites {
     private QuorumWrites() {}
 
     /** Hangs on the session, so that a city that falls silent has no beacon. */
-    public static Operation.Put beacon(EstateRuntime estate, Heartbeat heartbeat, Sessions.Proof session) {
+    public static Operation.Put beacon(EstateState estate, Heartbeat heartbeat, Sessions.Proof session) {
         return new Operation.Put(
                 estate.key().beaconKey(heartbeat.city().name()),
                 QuorumDocuments.write(BeaconDocument.of(
-                        heartbeat, estate.sight().reported(), estate.affairs().traffic(), estate.findings())),
+                        heartbeat, estate.quorum().reported(), estate.health().traffic(), estate.findings())),
                 session.lease());
     }
 
@@ -41,7 +41,7 @@ public final class QuorumWrites {
      * @param adopted whether the estate was unguarded. The last record doesn't always say so
      */
     public static EpochRecord first(
-            EstateRuntime estate, Observation polled, long epoch, String system, boolean adopted) {
+            EstateState estate, Observation polled, long epoch, String system, boolean adopted) {
         Optional<Member.Running> designated = polled.designated();
         Lsn position = designated.map(Member.Running::position).orElse(Lsn.ZERO);
         long timeline = designated.map(Member.Running::timeline).orElse(0L);
@@ -83,7 +83,7 @@ public final class QuorumWrites {
                         .withFloorAtMost(position));
     }
 
-    private static int shortReigns(EpochRecord last, boolean handed, EstateRuntime estate) {
+    private static int shortReigns(EpochRecord last, boolean handed, EstateState estate) {
         Instant now = estate.clock().now();
         Timing timing = estate.estate().timing();
         return handed ? last.shortTermsHandedAt(now, timing) : last.shortTermsAt(now, timing);
@@ -92,7 +92,7 @@ public final class QuorumWrites {
     /**
      * Where commits wait for other cities, only the member that this city was chosen for may be primary. Elsewhere it is so until there is a primary, if nobody leads yet.
      */
-    private static SyncStandbySet receipts(EstateRuntime estate, Observation polled, Optional<EpochRecord> last) {
+    private static SyncStandbySet receipts(EstateState estate, Observation polled, Optional<EpochRecord> last) {
         boolean waits = estate.estate().commits().synchronous();
         return polled.leader(estate.ledBefore())
                 .filter(member -> waits || polled.leaderless())

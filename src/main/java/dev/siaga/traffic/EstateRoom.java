@@ -2,7 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.traffic.CityTraffic;
@@ -42,11 +42,11 @@ final class EstateRoom {
      *
      * @param rooms how far each service of this city can be scaled, as far as that is known
      */
-    void look(EstateRuntime estate, CityCluster own, Map<String, Room> rooms, Instant now) {
-        estate.affairs().roomed(rooms, sentTo(own));
+    void look(EstateState estate, CityCluster own, Map<String, Room> rooms, Instant now) {
+        estate.health().roomed(rooms, sentTo(own));
         // A city that falls silent is taken to be as it was last heard of.
         told.putAll(estate.reading().traffic());
-        told.put(estate.self(), estate.affairs().traffic());
+        told.put(estate.self(), estate.health().traffic());
         estate.reading().holder().map(Quorum.Holder::city).ifPresent(holder -> reigns(holder, now));
         for (TrafficPlan.Service service : estate.plan().services()) {
             for (City city : estate.estate().cities()) {
@@ -65,14 +65,14 @@ final class EstateRoom {
                 .services()
                 .forEach(service ->
                         peak(estate.self(), service.name()).ifPresent(load -> loads.put(service.name(), load)));
-        estate.affairs().peaked(loads);
+        estate.health().peaked(loads);
     }
 
     /**
      * Whether this city's load counts as that of its own users. While guests are expected, it doesn't. But a first reading is taken until they are sent
      * here: without one, no room would be made for the city's own users.
      */
-    private boolean alone(EstateRuntime estate, CityCluster own, String service, Instant now) {
+    private boolean alone(EstateState estate, CityCluster own, String service, Instant now) {
         List<Origin> guests = guests(estate, service, bounded(own), now);
         return peak(estate.self(), service).isPresent()
                 ? guests.isEmpty()
@@ -94,7 +94,7 @@ final class EstateRoom {
     }
 
     /** What there must be room for. */
-    RoomSight sight(EstateRuntime estate, CityCluster own, String service, Room room, Instant now) {
+    RoomSight sight(EstateState estate, CityCluster own, String service, Room room, Instant now) {
         CityTraffic here = told.getOrDefault(estate.self(), CityTraffic.UNKNOWN);
         boolean away =
                 here.sentTo().containsKey(service) || here.services().containsKey(service) && !here.serves(service);
@@ -114,7 +114,7 @@ final class EstateRoom {
         return own.getSpec().capacity() != null;
     }
 
-    private List<Origin> guests(EstateRuntime estate, String service, boolean bounded, Instant now) {
+    private List<Origin> guests(EstateState estate, String service, boolean bounded, Instant now) {
         List<Origin> guests = new ArrayList<>(estate.plan().neighbours().stream()
                 .map(city -> origin(estate, city, service, bounded))
                 .filter(origin -> origin.comesTo(estate.self().name()))
@@ -129,7 +129,7 @@ final class EstateRoom {
         return guests;
     }
 
-    private Origin origin(EstateRuntime estate, TrafficPlan.Neighbour city, String service, boolean bounded) {
+    private Origin origin(EstateState estate, TrafficPlan.Neighbour city, String service, boolean bounded) {
         CityTraffic traffic = told.getOrDefault(city.city(), CityTraffic.UNKNOWN);
         return new Origin(
                 city.city().name(),
@@ -142,7 +142,7 @@ final class EstateRoom {
     }
 
     /** Without a database, users go to the primary city first. */
-    private static Stream<City> order(EstateRuntime estate, TrafficPlan.Neighbour city) {
+    private static Stream<City> order(EstateState estate, TrafficPlan.Neighbour city) {
         boolean dead = Optional.ofNullable(estate.reading().beacons().get(city.city()))
                 .filter(heartbeat -> heartbeat.healthy() == 0)
                 .isPresent();
@@ -151,7 +151,7 @@ final class EstateRoom {
         return dead ? Stream.concat(primary.stream(), city.nearest().stream()).distinct() : city.nearest().stream();
     }
 
-    private Destination destination(EstateRuntime estate, City to, String service, boolean bounded) {
+    private Destination destination(EstateState estate, City to, String service, boolean bounded) {
         CityTraffic traffic = told.getOrDefault(to, CityTraffic.UNKNOWN);
         boolean limited = to.equals(estate.self())
                 ? bounded

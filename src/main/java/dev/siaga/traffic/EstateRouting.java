@@ -1,6 +1,6 @@
 package dev.siaga.traffic;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.rules.failover.model.Quorum;
@@ -55,7 +55,7 @@ public final class EstateRouting {
     }
 
     /** Decides for every service of the plan; other services are forgotten. */
-    void decide(EstateRuntime estate, EstateWatch watch, Instant now) {
+    void decide(EstateState estate, EstateWatch watch, Instant now) {
         Quorum quorum = estate.snapshot(now).quorum();
         measure(estate, watch);
         Map<String, Routed> next = new HashMap<>();
@@ -83,15 +83,15 @@ public final class EstateRouting {
 
     /** Whoever is served waits for room where they are to go. */
     private RouteState withRoom(
-            EstateRuntime estate, String service, RouteSight sight, RouteState before, RouteState after) {
+            EstateState estate, String service, RouteSight sight, RouteState before, RouteState after) {
         CityTraffic there = after.route() instanceof Route.ToCity(String city)
                 ? estate.reading().traffic().getOrDefault(new City(city), CityTraffic.UNKNOWN)
-                : estate.affairs().traffic();
+                : estate.health().traffic();
         Optional<Room> room = Optional.ofNullable(there.rooms().get(service))
                 .filter(_ -> !after.route().equals(Route.BACKUP));
         double guests =
                 after.route() instanceof Route.ToCity ? there.load(service).orElse(0) : 0;
-        double own = estate.affairs().loads().getOrDefault(service, 0.0);
+        double own = estate.health().loads().getOrDefault(service, 0.0);
         RoomWait.Passed passed =
                 RoomWait.pass(sight, before, after, room, guests + own, Optional.ofNullable(waits.get(service)));
         passed.pending().ifPresentOrElse(wait -> waits.put(service, wait), () -> waits.remove(service));
@@ -117,20 +117,20 @@ public final class EstateRouting {
     }
 
     /** Users who find nobody make no requests: what counts is how many they made while something served. */
-    private void measure(EstateRuntime estate, EstateWatch watch) {
+    private void measure(EstateState estate, EstateWatch watch) {
         boolean served = !watch.sights().isEmpty()
                 && watch.sights().values().stream()
                         .map(ServiceSight::health)
                         .map(OwnHealth::serving)
                         .allMatch(s -> s.filter(v -> v != Serving.NONE).isPresent());
         boolean here = routes.values().stream().noneMatch(r -> r.state().route() instanceof Route.ToCity);
-        OptionalDouble measured = estate.affairs().traffic().requestsPerSecond();
+        OptionalDouble measured = estate.health().traffic().requestsPerSecond();
         if (measured.isPresent() && (served && here || requests.isEmpty())) {
             requests = measured;
         }
     }
 
-    private Optional<List<Neighbour>> neighbours(EstateRuntime estate, String service, Quorum quorum, Instant now) {
+    private Optional<List<Neighbour>> neighbours(EstateState estate, String service, Quorum quorum, Instant now) {
         return quorum instanceof Quorum.Reachable q
                 ? Optional.of(estate.plan().neighbours().stream()
                         .filter(n -> n.gateways().containsKey(service))
@@ -140,7 +140,7 @@ public final class EstateRouting {
     }
 
     private Neighbour neighbour(
-            EstateRuntime estate, String service, Quorum.Reachable q, TrafficPlan.Neighbour n, Instant now) {
+            EstateState estate, String service, Quorum.Reachable q, TrafficPlan.Neighbour n, Instant now) {
         CityTraffic told = estate.reading().traffic().getOrDefault(n.city(), CityTraffic.UNKNOWN);
         boolean serves = q.heartbeats().containsKey(n.city())
                 && told.services().getOrDefault(service, Serving.NONE) != Serving.NONE;

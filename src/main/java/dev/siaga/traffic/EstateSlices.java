@@ -1,8 +1,8 @@
 package dev.siaga.traffic;
 
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.Refusals;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,14 +11,14 @@ import jakarta.inject.Singleton;
 /** Gives each estate its own {@link Slices}: the next one of the same name may be in a new namespace, without Services. */
 @Singleton
 class EstateSlices {
-    private final Remembered<Slices> slices;
+    private final PerEstate<Slices> slices;
 
     EstateSlices(KubernetesClient client, HostNames names, Refusals refusals, EstateRegistry estates) {
         var api = new AtOnce(client);
-        this.slices = new Remembered<>(estate -> new Slices(api, names, refusals, estate.clock()));
+        this.slices = new PerEstate<>(estate -> new Slices(api, names, refusals, estate.clock()));
     }
 
-    Slices of(EstateRuntime estate) {
+    Slices of(EstateState estate) {
         return slices.of(estate);
     }
 }

@@ -2,7 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.adapter.service.InstanceClient;
 import dev.siaga.city.PodSelection;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Check;
@@ -55,7 +55,7 @@ final class EstateWatch {
     }
 
     /** Looks at every instance, and tells the city's affairs what serves. */
-    void look(EstateRuntime estate, Instant now) {
+    void look(EstateState estate, Instant now) {
         Optional<Boolean> usable = Readers.usable(estate.snapshot(now));
         database = usable.map(u -> database.map(d -> d.seen(u, now)).orElseGet(() -> new Lasting(u, now)))
                 .or(() -> database);
@@ -70,7 +70,7 @@ final class EstateWatch {
     }
 
     /** A dead database counts as all instances being down, for the other cities as well. */
-    private void tell(EstateRuntime estate, Instant now) {
+    private void tell(EstateState estate, Instant now) {
         Patience patience = estate.plan().patience();
         boolean dead = database.filter(d -> d.brokenFor(patience.databaseDownAfter(), now))
                 .isPresent();
@@ -84,11 +84,11 @@ final class EstateWatch {
                 .seen(serving.values(), patience.downAfter(), patience.backAfter(), now);
         Map<String, Serving> known = new HashMap<>();
         serving.forEach((name, s) -> s.ifPresent(v -> known.put(name, v)));
-        estate.affairs().serving(known, together);
+        estate.health().serving(known, together);
     }
 
     /** Whether this city, through any of its replicas, has told of its services: it does so only once one has worked. */
-    private static boolean saidBefore(EstateRuntime estate) {
+    private static boolean saidBefore(EstateState estate) {
         return Optional.ofNullable(estate.reading().beacons().get(estate.self()))
                 .filter(own -> own.standing().services() != Heartbeat.Services.UNKNOWN)
                 .isPresent();

@@ -2,7 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Announcer;
 import dev.siaga.rules.traffic.DnsRecord;
 import dev.siaga.rules.traffic.NameDecider;
@@ -57,7 +57,7 @@ public class PublicNames {
     }
 
     /** Returns at once. */
-    public void follow(FailoverPolicy policy, EstateRuntime estate) {
+    public void follow(FailoverPolicy policy, EstateState estate) {
         NamePlan plan = estate.plan().names();
         if (plan.asked().isEmpty() && standing(policy).isEmpty()) {
             return;
@@ -84,14 +84,14 @@ public class PublicNames {
         known.remove(policy.getMetadata().getUid());
     }
 
-    private NameDecision decide(EstateRuntime estate) {
+    private NameDecision decide(EstateState estate) {
         return NameDecider.decide(
                 estate.plan().names(),
                 NameSights.of(
                         estate, routing.routes(estate.key()), estate.clock().now()));
     }
 
-    private Optional<NamesStanding> publish(FailoverPolicy policy, EstateRuntime estate) {
+    private Optional<NamesStanding> publish(FailoverPolicy policy, EstateState estate) {
         NamePlan plan = estate.plan().names();
         if (estate.estate().dryRun()) {
             return Optional.of(NamesStanding.dryRun(

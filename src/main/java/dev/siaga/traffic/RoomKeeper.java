@@ -5,7 +5,7 @@ import dev.siaga.city.EstatePods;
 import dev.siaga.city.PodSelection;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Scale;
@@ -108,7 +108,7 @@ public class RoomKeeper {
                                 objects, notes, key.namespace(), estates.self() + "/" + key.policy() + "/", step),
                         new HashMap<>()));
         Optional<CityCluster> city = estates.ownCluster(key);
-        Optional<EstateRuntime> estate = estates.find(key).filter(_ -> city.isPresent());
+        Optional<EstateState> estate = estates.find(key).filter(_ -> city.isPresent());
         Instant now = Instant.now();
         Map<TrafficPlan.Service, RoomSight> sights = new LinkedHashMap<>();
         estate.ifPresent(known -> sights.putAll(look(known, city.get(), mine, now)));
@@ -119,10 +119,10 @@ public class RoomKeeper {
         } else {
             mine.floors().lookAgain();
         }
-        estate.ifPresent(known -> known.affairs().scaled(RoomFinding.worst(findings(key, mine, sights))));
+        estate.ifPresent(known -> known.health().scaled(RoomFinding.worst(findings(key, mine, sights))));
     }
 
-    private Map<TrafficPlan.Service, RoomSight> look(EstateRuntime estate, CityCluster city, Kept mine, Instant now) {
+    private Map<TrafficPlan.Service, RoomSight> look(EstateState estate, CityCluster city, Kept mine, Instant now) {
         Map<String, Room> rooms = new HashMap<>();
         estate.plan()
                 .services()
@@ -140,7 +140,7 @@ public class RoomKeeper {
     }
 
     /** While the API server says nothing, what it said last. */
-    private Optional<Integer> most(EstateRuntime estate, CityCluster city, Kept mine, Scale scale, Instant now) {
+    private Optional<Integer> most(EstateState estate, CityCluster city, Kept mine, Scale scale, Instant now) {
         Limit last = mine.limits().get(scale);
         Refusals.Whose whose = Refusals.Whose.of(city);
         String step = "reading " + scale;
@@ -163,7 +163,7 @@ public class RoomKeeper {
                 .map(limit -> limit.seen().most());
     }
 
-    private int ready(EstateRuntime estate, TrafficPlan.Service service) {
+    private int ready(EstateState estate, TrafficPlan.Service service) {
         return watch.of(estate.key())
                 .map(seen -> seen.sights().getOrDefault(service.name(), ServiceSight.UNKNOWN))
                 .map(seen -> (int) seen.main().working().stream()

@@ -5,7 +5,7 @@ import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.operator.Lead;
 import dev.siaga.operator.Loops;
@@ -92,7 +92,7 @@ public class ServiceRouting {
         reports.forget(estate);
     }
 
-    private void turn(EstateRuntime estate) {
+    private void turn(EstateState estate) {
         Optional<CityCluster> city = estates.ownCluster(estate.key());
         Optional<EstateWatch> seen = watch.of(estate.key());
         if (city.isPresent() && seen.isPresent()) {
@@ -103,7 +103,7 @@ public class ServiceRouting {
         }
     }
 
-    private void follow(EstateRuntime estate, CityCluster city, EstateWatch seen, Instant now) {
+    private void follow(EstateState estate, CityCluster city, EstateWatch seen, Instant now) {
         EstateRouting routing =
                 routings.computeIfAbsent(estate.key(), _ -> new EstateRouting(remembered(city, estate.plan())));
         routing.decide(estate, seen, now);
@@ -121,7 +121,7 @@ public class ServiceRouting {
                         routes.get(service.name()).state().route()));
     }
 
-    private void lead(EstateRuntime estate, TrafficPlan.Service service, EstateWatch watched, Route route) {
+    private void lead(EstateState estate, TrafficPlan.Service service, EstateWatch watched, Route route) {
         ServiceSight seen = watched.sights().get(service.name());
         if (seen == null || seen.health().serving().isEmpty()) {
             return;

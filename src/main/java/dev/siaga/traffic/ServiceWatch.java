@@ -4,7 +4,7 @@ import dev.siaga.adapter.service.InstanceClient;
 import dev.siaga.city.EstatePods;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Loops;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -51,7 +51,7 @@ public class ServiceWatch {
     }
 
     private void look() {
-        for (EstateRuntime estate : estates.all()) {
+        for (EstateState estate : estates.all()) {
             if (estate.plan().services().isEmpty() && !watches.containsKey(estate.key())) {
                 continue;
             }

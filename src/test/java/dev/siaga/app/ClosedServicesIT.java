@@ -76,7 +76,7 @@ class ClosedServicesIT {
         sample.apply("jakarta", "bandung", "surabaya");
         sample.awaitValid("orders");
         var estate = estates.find(sample.key()).orElseThrow();
-        soon().until(estate.looks()::lookedOnce);
+        soon().until(estate.members()::polledOnce);
 
         traffic.follow(estate);
         assertEquals("10.10.0.7:5432", sample.target("orders-rw"));

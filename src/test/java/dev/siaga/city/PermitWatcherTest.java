@@ -3,7 +3,7 @@ package dev.siaga.city;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
@@ -24,7 +24,7 @@ class PermitWatcherTest {
     KubernetesMockServer server;
     KubernetesClient client;
 
-    private final EstateRuntime estate = GivenEstate.of(new EstateKey("shop", "orders"), new City("jakarta"));
+    private final EstateState estate = GivenEstate.of(new EstateKey("shop", "orders"), new City("jakarta"));
 
     @Test
     void aCityThatMayNotMakeItsPermitIsNoCandidateUntilItMay() {

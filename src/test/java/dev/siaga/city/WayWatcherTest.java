@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.SynchronousEstate;
 import dev.siaga.operator.TurnedClock;
@@ -43,13 +43,13 @@ class WayWatcherTest {
 
     @Test
     void each_other_city_is_asked_every_ten_seconds_where_commits_wait_for_them() {
-        EstateRuntime estate = SynchronousEstate.on(clock);
+        EstateState estate = SynchronousEstate.on(clock);
 
         pass(estate, Duration.ofSeconds(60));
 
         assertEquals(Map.of(BANDUNGS, 6, SURABAYAS, 6), asked);
-        assertEquals(answer, estate.ways().roundTrip(BANDUNG));
-        assertEquals(answer, estate.ways().roundTrip(SURABAYA));
+        assertEquals(answer, estate.peers().roundTrip(BANDUNG));
+        assertEquals(answer, estate.peers().roundTrip(SURABAYA));
     }
 
     @Test
@@ -61,7 +61,7 @@ class WayWatcherTest {
 
     @Test
     void a_primary_that_is_not_heard_of_is_asked_twice_a_second() {
-        EstateRuntime estate = SynchronousEstate.on(clock);
+        EstateState estate = SynchronousEstate.on(clock);
         estate.quorumSaid(
                 clock.nanoTime(),
                 GivenEstate.revision(7),
@@ -74,9 +74,9 @@ class WayWatcherTest {
         pass(estate, Duration.ofSeconds(2));
 
         assertEquals(Map.of(BANDUNGS, 5, SURABAYAS, 1), asked);
-        assertTrue(estate.ways().lost(BANDUNG, Duration.ofSeconds(4).toNanos()));
-        assertFalse(estate.ways().lost(SURABAYA, 0));
-        assertEquals(leads, estate.looks().presses());
+        assertTrue(estate.peers().lost(BANDUNG, Duration.ofSeconds(4).toNanos()));
+        assertFalse(estate.peers().lost(SURABAYA, 0));
+        assertEquals(leads, estate.members().presses());
     }
 
     /** It has nothing to do about that, and the one that leads needs the processors. */
@@ -97,7 +97,7 @@ class WayWatcherTest {
 
     @Test
     void nobody_is_asked_again_before_he_has_answered() {
-        EstateRuntime estate = SynchronousEstate.on(clock);
+        EstateState estate = SynchronousEstate.on(clock);
 
         watcher.look(estate);
         clock.passes(Duration.ofMinutes(1));
@@ -108,18 +108,18 @@ class WayWatcherTest {
 
     @Test
     void what_an_address_answers_that_a_city_no_longer_has_is_not_noted() {
-        EstateRuntime estate = SynchronousEstate.on(clock);
+        EstateState estate = SynchronousEstate.on(clock);
         watcher.look(estate);
         estate.configure(SynchronousEstate.manifests("10.9.%d.1"));
 
         waiting.forEach(Runnable::run);
 
-        assertFalse(estate.ways().answered(BANDUNG));
+        assertFalse(estate.peers().answered(BANDUNG));
     }
 
     @Test
     void a_primary_that_does_not_answer_is_asked_twice_a_second() {
-        EstateRuntime estate = SynchronousEstate.on(clock);
+        EstateState estate = SynchronousEstate.on(clock);
         GivenEstate.hears(estate, Map.of("epoch", GivenEstate.epoch(BANDUNG, 1)));
         answer = Optional.empty();
 
@@ -127,7 +127,7 @@ class WayWatcherTest {
         assertEquals(5, asked.remove(BANDUNGS));
     }
 
-    private void pass(EstateRuntime estate, Duration time) {
+    private void pass(EstateState estate, Duration time) {
         for (Instant end = clock.now().plus(time); clock.now().isBefore(end); clock.passes(TURN)) {
             watcher.look(estate);
             waiting.forEach(Runnable::run);

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.siaga.api.v1alpha1.CityCluster;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.placement.CityPlacement;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
@@ -47,7 +47,7 @@ class CityMetricsTest {
 
     private void update(String end) {
         String beacon = beacon(BANDUNG, "STANDBY", 100);
-        EstateRuntime estate = heard(Map.of(
+        EstateState estate = heard(Map.of(
                 "holder",
                 holder(JAKARTA, 1),
                 "epoch",

@@ -21,7 +21,7 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityReporting;
 import dev.siaga.api.v1alpha1.ServiceSLOSpec;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.placement.CityPlacement;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.words.City;
@@ -65,7 +65,7 @@ class CityStatusFactoryTest {
 
     @Test
     void theOwnCityIsReportedFromObservationAndUnsoundUntilItsGuardIsSeen() {
-        EstateRuntime estate = heard(Map.of());
+        EstateState estate = heard(Map.of());
         estate.permitSeen(new Permit.Primary(1, NOON.plusSeconds(5)));
 
         CityClusterStatus status = of(JAKARTA, estate, NOON);
@@ -86,7 +86,7 @@ class CityStatusFactoryTest {
 
     @Test
     void theSameSightMakesTheSameStatus() {
-        EstateRuntime estate = heard(bandungAs("STANDBY", 60));
+        EstateState estate = heard(bandungAs("STANDBY", 60));
         CityCluster bandung = city(BANDUNG);
         bandung.setStatus(CityStatusFactory.of(bandung, BANDUNG, estate, CityPlacement.Report.NONE, NO_SERVICES, NOON));
 
@@ -274,7 +274,7 @@ class CityStatusFactoryTest {
                         before, BANDUNG, heard(bandungAs(role, 90)), CityPlacement.Report.NONE, NO_SERVICES, now));
     }
 
-    private static CityClusterStatus of(City name, EstateRuntime estate, Instant now) {
+    private static CityClusterStatus of(City name, EstateState estate, Instant now) {
         return CityStatusFactory.of(city(name), name, estate, CityPlacement.Report.NONE, NO_SERVICES, now);
     }
 

@@ -8,12 +8,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class EstateMemoryTest {
-    private final EstateRuntime estate = GivenEstate.heard(Map.of());
+    private final EstateState estate = GivenEstate.heard(Map.of());
     private final List<String> done = new ArrayList<>();
 
     @Test
     void the_next_estate_of_the_same_name_remembers_nothing() {
-        var told = new Remembered<List<String>>(_ -> new ArrayList<>());
+        var told = new PerEstate<List<String>>(_ -> new ArrayList<>());
 
         told.of(estate).add("Hold");
 

@@ -44,7 +44,7 @@ public final class EstateOf {
     }
 
     private static FailoverDecision first(EstateMapping.Mapped.Usable usable) {
-        var estate = new EstateRuntime(GivenEstate.KEY, GivenEstate.JAKARTA, usable, OperatorClock.SYSTEM);
+        var estate = new EstateState(GivenEstate.KEY, GivenEstate.JAKARTA, usable, OperatorClock.SYSTEM);
         estate.permitSeen(new Permit.Absent());
         return FailoverDecider.decide(estate.snapshot(Instant.now()));
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FirstLookTest {
     private final TurnedClock clock = new TurnedClock();
-    private final EstateRuntime estate = GivenEstate.at(clock);
+    private final EstateState estate = GivenEstate.at(clock);
 
     @ParameterizedTest
     @CsvSource({"false,true,true", "true,false,true", "true,true,false"})
@@ -67,7 +67,7 @@ class FirstLookTest {
         writeFails("no answer in 3 s");
         assertInstanceOf(
                 Quorum.Unreachable.class,
-                estate.sight().quorum(estate.estate().timing()),
+                estate.quorum().quorum(estate.estate().timing()),
                 "nobody goes by it meanwhile");
         assertEquals(SiagaLevel.NORMAL, toldAfterNormal());
 
@@ -117,7 +117,7 @@ class FirstLookTest {
     }
 
     private void writeFails(String why) {
-        estate.sight()
+        estate.quorum()
                 .wrote(
                         new QuorumAnswer.Unavailable<>(why, true),
                         estate.estate().timing());

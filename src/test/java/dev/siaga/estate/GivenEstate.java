@@ -135,24 +135,24 @@ public final class GivenEstate {
     }
 
     /** A runtime whose quorum answered with these documents, by their keys below the estate's prefix. */
-    public static EstateRuntime heard(Map<String, String> documents) {
+    public static EstateState heard(Map<String, String> documents) {
         var runtime = runtime(cities(), OperatorClock.SYSTEM);
         runtime.quorumSaid(System.nanoTime(), revision(1), reading(documents));
         return runtime;
     }
 
     /** The quorum answers with these documents now. */
-    public static void hears(EstateRuntime estate, Map<String, String> documents) {
+    public static void hears(EstateState estate, Map<String, String> documents) {
         estate.quorumSaid(estate.clock().nanoTime(), revision(1), reading(documents));
     }
 
     /** The sample estate on a clock of the test's. */
-    public static EstateRuntime at(OperatorClock clock) {
+    public static EstateState at(OperatorClock clock) {
         return runtime(cities(), clock);
     }
 
     /** Its Jakarta has the service shop, with main instances and a backup that count as working when their Pods are ready. */
-    public static EstateRuntime serving() {
+    public static EstateState serving() {
         var shop = new CityService(
                 "shop",
                 80,
@@ -180,7 +180,7 @@ public final class GivenEstate {
     }
 
     /** Each of its cities has the service api and a gateway; the quorum answered with these documents. */
-    public static EstateRuntime withServices(Map<String, String> documents) {
+    public static EstateState withServices(Map<String, String> documents) {
         var api = new CityService(
                 "api", 80, null, new CityService.Instances(Map.of("app", "api"), 8080), null, null, null);
         var cities = cities();
@@ -202,17 +202,17 @@ public final class GivenEstate {
     }
 
     /** Its Jakarta's Patroni asks for what a Secret holds, if one is named. */
-    public static EstateRuntime locked(String credentialsSecret, OperatorClock clock) {
+    public static EstateState locked(String credentialsSecret, OperatorClock clock) {
         return runtime(List.of(cluster(JAKARTA, credentialsSecret), city(BANDUNG), city(SURABAYA)), clock);
     }
 
-    private static EstateRuntime runtime(List<CityCluster> cities, OperatorClock clock) {
+    private static EstateState runtime(List<CityCluster> cities, OperatorClock clock) {
         var mapped = (EstateMapping.Mapped.Usable) EstateMapping.map(policy(), cities, JAKARTA);
-        return new EstateRuntime(KEY, JAKARTA, mapped, clock);
+        return new EstateState(KEY, JAKARTA, mapped, clock);
     }
 
     /** Somebody edits in Jakarta's CityCluster whose Pods are its Patroni's. */
-    public static void rescope(EstateRuntime estate, String label, String scope) {
+    public static void rescope(EstateState estate, String label, String scope) {
         CityCluster edited = city(JAKARTA);
         CityClusterSpec spec = edited.getSpec();
         edited.setSpec(new CityClusterSpec(
@@ -232,18 +232,18 @@ public final class GivenEstate {
     }
 
     /** The quorum answers no more. */
-    public static void silent(EstateRuntime estate, String why) {
+    public static void silent(EstateState estate, String why) {
         estate.quorumSilent(why);
     }
 
     /** The sample estate under another key, as another of its cities sees it: the quorum has said nothing yet. */
-    public static EstateRuntime of(EstateKey key, City self) {
+    public static EstateState of(EstateKey key, City self) {
         return of(key, self, OperatorClock.SYSTEM);
     }
 
-    public static EstateRuntime of(EstateKey key, City self, OperatorClock clock) {
+    public static EstateState of(EstateKey key, City self, OperatorClock clock) {
         var mapped = (EstateMapping.Mapped.Usable) EstateMapping.map(policy(), cities(), self);
-        return new EstateRuntime(key, self, mapped, clock);
+        return new EstateState(key, self, mapped, clock);
     }
 
     /** What a look shows of these members, and whether they are configured to stand by. */
@@ -279,8 +279,8 @@ public final class GivenEstate {
     }
 
     /** What the Pod of this city's only member says of its liveness probe. */
-    public static void probed(EstateRuntime estate, Optional<LivenessProbe> member) {
-        estate.looks().probed(List.of(member));
+    public static void probed(EstateState estate, Optional<LivenessProbe> member) {
+        estate.members().probed(List.of(member));
     }
 
     public static QuorumReading reading(Map<String, String> documents) {

@@ -41,7 +41,7 @@ class HostileCityProperties {
     void every_document_leads_to_a_decision() {
         Tries.of(TRIES, dice -> {
             Map<String, String> documents = documents(dice);
-            EstateRuntime estate = GivenEstate.heard(documents);
+            EstateState estate = GivenEstate.heard(documents);
             estate.observed(standby());
             estate.permitSeen(new Permit.Standby(1));
 
@@ -58,7 +58,7 @@ class HostileCityProperties {
             Map<String, String> documents = documents(dice);
             Map<String, String> held = new HashMap<>(documents);
             held.put("holder", holder(BANDUNG, 4));
-            EstateRuntime estate = GivenEstate.heard(held);
+            EstateState estate = GivenEstate.heard(held);
             estate.observed(standby());
             estate.permitSeen(new Permit.Standby(1));
 

@@ -36,7 +36,7 @@ class LateStandbysTest {
             new Judged(List.of("the replication lag of every standby city exceeds the RPO"), false, Optional.empty());
 
     private final TurnedClock clock = new TurnedClock(Instant.parse("2026-11-20T12:00:00Z"));
-    private final EstateRuntime estate = GivenEstate.at(clock);
+    private final EstateState estate = GivenEstate.at(clock);
     private final Map<String, String> documents = new HashMap<>(Map.of("holder", GivenEstate.holder(JAKARTA, 1)));
     private long revision;
 

@@ -61,7 +61,7 @@ class RenewalSightTest {
         assertFalse(sight.wantsGlimpse());
         clock.passes(Duration.ofMillis(300));
         assertTrue(sight.wantsGlimpse());
-        clock.passes(QuorumSight.ELECTION);
+        clock.passes(QuorumCache.ELECTION);
         assertFalse(sight.wantsGlimpse());
     }
 

@@ -71,7 +71,7 @@ class ReplacedPolicyTest implements EstateFollower {
 
     @Test
     void a_late_end_of_the_first_policy_leaves_that_estate_alone() {
-        EstateRuntime estate = nextEstate();
+        EstateState estate = nextEstate();
 
         estates.retire(GivenEstate.KEY, first.getMetadata().getUid());
 
@@ -79,7 +79,7 @@ class ReplacedPolicyTest implements EstateFollower {
         assertSame(estate, estates.find(GivenEstate.KEY).orElseThrow());
     }
 
-    private EstateRuntime nextEstate() {
+    private EstateState nextEstate() {
         goOn();
         await().until(() -> begun.get() == 2 && estates.find(GivenEstate.KEY).isPresent());
         return estates.find(GivenEstate.KEY).orElseThrow();

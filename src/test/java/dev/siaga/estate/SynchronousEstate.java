@@ -23,15 +23,15 @@ public final class SynchronousEstate {
     private SynchronousEstate() {}
 
     /** One whose commits wait for another city, on a clock of the test's. */
-    public static EstateRuntime on(OperatorClock clock) {
-        return new EstateRuntime(KEY, JAKARTA, manifests("10.0.%d.1"), clock);
+    public static EstateState on(OperatorClock clock) {
+        return new EstateState(KEY, JAKARTA, manifests("10.0.%d.1"), clock);
     }
 
     /** The same, with a policy that lets commits wait for nobody while too few cities receive them. */
-    public static EstateRuntime degrading() {
+    public static EstateState degrading() {
         FailoverPolicy policy =
                 GivenEstate.policy("3m", List.of("jakarta", "bandung", "surabaya"), "Synchronous", "Degrade");
-        return new EstateRuntime(
+        return new EstateState(
                 KEY,
                 JAKARTA,
                 (EstateMapping.Mapped.Usable) EstateMapping.map(policy, GivenEstate.cities(), JAKARTA),
@@ -58,7 +58,7 @@ public final class SynchronousEstate {
      *
      * @param names for whom commits wait by Patroni's configuration
      */
-    public static Snapshot lacking(EstateRuntime estate, Duration time, Optional<String> names) {
+    public static Snapshot lacking(EstateState estate, Duration time, Optional<String> names) {
         Snapshot s = estate.snapshot(estate.clock().now());
         var settings = awaiting(s.estate().timing().lock(), names);
         var streams = new Streams(

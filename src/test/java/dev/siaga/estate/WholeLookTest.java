@@ -31,7 +31,7 @@ class WholeLookTest {
 
     private final TurnedClock time = new TurnedClock();
     private final Interrupting clock = new Interrupting();
-    private final EstateRuntime jakarta = GivenEstate.at(clock);
+    private final EstateState jakarta = GivenEstate.at(clock);
 
     /** Else a planned move would stop the primary while commits may still wait for another city than its successor. */
     @Test

@@ -40,7 +40,7 @@ class WriteSightTest {
         }
     };
 
-    private final QuorumSight sight = new QuorumSight(clock);
+    private final QuorumCache sight = new QuorumCache(clock);
     private final Timing timing = GivenEstate.at(clock).estate().timing();
     private long revision = 70;
 

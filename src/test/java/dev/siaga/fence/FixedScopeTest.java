@@ -3,7 +3,7 @@ package dev.siaga.fence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity.Scope;
 import dev.siaga.operator.Announcer;
@@ -24,7 +24,7 @@ class FixedScopeTest {
 
     KubernetesClient client;
 
-    private final EstateRuntime estate = GivenEstate.at(OperatorClock.SYSTEM);
+    private final EstateState estate = GivenEstate.at(OperatorClock.SYSTEM);
     private Guard guard;
 
     @BeforeEach
@@ -53,7 +53,7 @@ class FixedScopeTest {
 
     @Test
     void an_operator_that_was_started_since_goes_by_what_was_guarded() {
-        EstateRuntime restarted = GivenEstate.at(OperatorClock.SYSTEM);
+        EstateState restarted = GivenEstate.at(OperatorClock.SYSTEM);
         GivenEstate.rescope(restarted, "app", "shop");
 
         assertEquals(Optional.empty(), guard.ensure(restarted));

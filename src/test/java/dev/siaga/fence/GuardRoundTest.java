@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.TurnedClock;
@@ -24,7 +24,7 @@ class GuardRoundTest {
     KubernetesClient client;
 
     private final TurnedClock clock = new TurnedClock();
-    private final List<EstateRuntime> estates = new ArrayList<>();
+    private final List<EstateState> estates = new ArrayList<>();
     private Guard guard;
 
     @BeforeEach
@@ -46,7 +46,7 @@ class GuardRoundTest {
         }
     }
 
-    private void edit(EstateRuntime estate) {
+    private void edit(EstateState estate) {
         var binding = client.admissionRegistration()
                 .v1()
                 .validatingAdmissionPolicyBindings()

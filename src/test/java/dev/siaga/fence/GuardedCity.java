@@ -8,7 +8,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.lab.SingleCity;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.OperatorClock;
@@ -48,7 +48,7 @@ final class GuardedCity implements AutoCloseable {
     private final KubernetesClient operator;
     private final Permits permits;
     private final Guard guard;
-    private final EstateRuntime estate;
+    private final EstateState estate;
 
     /** Patroni's lock is an annotation of an Endpoints object or of a ConfigMap. */
     enum Lock {
@@ -111,7 +111,7 @@ final class GuardedCity implements AutoCloseable {
         return guard;
     }
 
-    EstateRuntime estate() {
+    EstateState estate() {
         return estate;
     }
 
@@ -209,7 +209,7 @@ final class GuardedCity implements AutoCloseable {
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 
-    private EstateRuntime sampleEstate() {
+    private EstateState sampleEstate() {
         var jakarta = new City("jakarta");
         var policy = await().atMost(SOON)
                 .ignoreExceptions()
@@ -224,6 +224,6 @@ final class GuardedCity implements AutoCloseable {
                 .list()
                 .getItems();
         var mapped = (EstateMapping.Mapped.Usable) EstateMapping.map(policy, cities, jakarta);
-        return new EstateRuntime(ORDERS, jakarta, mapped, OperatorClock.SYSTEM);
+        return new EstateState(ORDERS, jakarta, mapped, OperatorClock.SYSTEM);
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.TurnedClock;
@@ -56,7 +56,7 @@ class KeptOnStandbyTest {
 
     private final Guard guard = new Guard(null, null, null) {
         @Override
-        public Optional<String> ensure(EstateRuntime estate) {
+        public Optional<String> ensure(EstateState estate) {
             guardsAsked++;
             return Optional.empty();
         }
@@ -70,7 +70,7 @@ class KeptOnStandbyTest {
                 }
             }));
 
-    private final EstateRuntime jakarta = GivenEstate.at(clock);
+    private final EstateState jakarta = GivenEstate.at(clock);
 
     @BeforeEach
     void aCityThatHasStoppedItsPrimaryAndMayNotLeaveStandby() {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.words.City;
@@ -161,7 +161,7 @@ class PermitsTest {
 
     @Test
     void anExtensionThatIsOnItsWayIsRefusedOnceThePermitIsSealed() {
-        EstateRuntime jakarta = GivenEstate.of(KEY, new City("jakarta"));
+        EstateState jakarta = GivenEstate.of(KEY, new City("jakarta"));
         write(permits.read(KEY), new Permit.Primary(3, NOON));
         Permits.Stored readByTheKeeper = permits.read(KEY);
 
@@ -173,7 +173,7 @@ class PermitsTest {
 
     @Test
     void aPermitThatRunsIsNotSealed() {
-        EstateRuntime jakarta = GivenEstate.of(KEY, new City("jakarta"));
+        EstateState jakarta = GivenEstate.of(KEY, new City("jakarta"));
         write(permits.read(KEY), new Permit.Primary(3, Instant.now().plusSeconds(60)));
 
         assertFalse(permits.seal(jakarta, permits.read(KEY)));

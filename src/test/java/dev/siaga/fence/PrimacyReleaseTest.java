@@ -16,14 +16,14 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Shard;
 import dev.siaga.patroni.PatroniAnnotations;
 import dev.siaga.patroni.PatroniParts;
-import dev.siaga.primacy.Primacy;
+import dev.siaga.primacy.EpochTransactions;
 import dev.siaga.primacy.StandingBy;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.model.Member;
@@ -48,8 +48,8 @@ class PrimacyReleaseTest {
     private Lease inTheApi;
     private boolean refusing;
     private final List<Txn> sent = new ArrayList<>();
-    private EstateRuntime jakarta;
-    private Primacy primacy;
+    private EstateState jakarta;
+    private EpochTransactions primacy;
     private StandingBy standingBy;
 
     private final OperatorClock clock = new OperatorClock() {
@@ -96,7 +96,7 @@ class PrimacyReleaseTest {
     private boolean bound = true;
     private final Guard guard = new Guard(null, null, null) {
         @Override
-        public Optional<String> ensure(EstateRuntime estate) {
+        public Optional<String> ensure(EstateState estate) {
             return Optional.empty();
         }
 
@@ -111,7 +111,7 @@ class PrimacyReleaseTest {
     @BeforeEach
     void aHolderWhosePermitHasEndedAndWhosePrimaryWasSeenReadOnly() {
         jakarta = GivenEstate.at(clock);
-        primacy = new Primacy(new Quorum(), new OneSession(), permits, guard);
+        primacy = new EpochTransactions(new Quorum(), new OneSession(), permits, guard);
         standingBy = new StandingBy(permits, guard, PatroniParts.with(notes));
         jakarta.quorumSaid(
                 0,

@@ -6,7 +6,7 @@ import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.fence.Retirement.Leaver;
 import dev.siaga.fence.Retirement.Progress;
@@ -80,7 +80,7 @@ class RetirementTest {
             }
 
             @Override
-            public boolean seal(EstateRuntime estate, Stored stored) {
+            public boolean seal(EstateState estate, Stored stored) {
                 sealed = true;
                 return true;
             }

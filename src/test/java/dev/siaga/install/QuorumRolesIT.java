@@ -17,7 +17,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
 import dev.siaga.lab.CertificateAuthority;
@@ -85,7 +85,7 @@ class QuorumRolesIT extends CitiesAtShippedQuorum {
         dev.siaga.rules.words.City lost = GivenEstate.SURABAYA;
         var usual = ShippedQuorum.running().settings(settings, City.JAKARTA, "quorum-jakarta");
         var jakarta = new EtcdClient(usual.readingAtMost(1 << 20), tls);
-        EstateRuntime estate = GivenEstate.of(ESTATE, GivenEstate.JAKARTA);
+        EstateState estate = GivenEstate.of(ESTATE, GivenEstate.JAKARTA);
         var reader = new QuorumReader(GivenEstates.only(estate), jakarta, OperatorClock.SYSTEM, QuorumParser::new);
         writesInTheEnd(
                 City.JAKARTA, new Operation.Put(ESTATE.epochKey(), GivenEstate.epoch(GivenEstate.JAKARTA, 4), 0));
@@ -97,7 +97,7 @@ class QuorumRolesIT extends CitiesAtShippedQuorum {
         assertInstanceOf(Unavailable.class, jakarta.range("/siaga/", WITHIN), "too long for one answer");
 
         await().atMost(SOON).until(() -> {
-            estate.sight()
+            estate.quorum()
                     .wrote(
                             jakarta.txn(Txn.always(beacon(City.JAKARTA, City.JAKARTA)), WITHIN),
                             estate.estate().timing());

@@ -29,16 +29,16 @@ class LeaderPollTest extends ObservedCity {
     /** It renews every two seconds, was looked at after the last time, and will do so again in a second. */
     @BeforeEach
     void all_is_well() {
-        jakarta.looks().renewing();
+        jakarta.members().renewing();
         clock.passes(Duration.ofMillis(2000));
-        jakarta.looks().renewing();
+        jakarta.members().renewing();
         GivenEstate.hears(
                 jakarta,
                 Map.of(
                         "holder", GivenEstate.holder(GivenEstate.JAKARTA, 1),
                         "epoch", GivenEstate.epoch(GivenEstate.JAKARTA, 1)));
         jakarta.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(6)));
-        jakarta.looks().lookDue(EVERY);
+        jakarta.members().lookDue(EVERY);
         clock.passes(Duration.ofMillis(100));
         observer.poll(jakarta);
         assertEquals(5, asked.size(), asked::toString);
@@ -47,7 +47,7 @@ class LeaderPollTest extends ObservedCity {
     }
 
     private Lsn seen() {
-        return jakarta.evidence().running(Member.Role.PRIMARY).orElseThrow().position();
+        return jakarta.observation().running(Member.Role.PRIMARY).orElseThrow().position();
     }
 
     @Test
@@ -58,10 +58,10 @@ class LeaderPollTest extends ObservedCity {
 
         assertEquals(Set.of("status a", "config a"), Set.copyOf(asked));
         assertEquals(new Lsn(200), seen());
-        assertEquals(clock.now(), ((Observation.Observed) jakarta.evidence()).at());
+        assertEquals(clock.now(), ((Observation.Observed) jakarta.observation()).at());
         assertEquals(
                 List.of(new Lsn(200), new Lsn(200)),
-                jakarta.evidence().members().stream()
+                jakarta.observation().members().stream()
                         .map(member -> ((Member.Running) member).position())
                         .toList());
     }
@@ -80,7 +80,7 @@ class LeaderPollTest extends ObservedCity {
         assertEquals(Set.of("status a", "config a"), Set.copyOf(asked));
         assertEquals(
                 new Lsn(120),
-                jakarta.evidence().running(Member.Role.REPLICA).orElseThrow().replayed());
+                jakarta.observation().running(Member.Role.REPLICA).orElseThrow().replayed());
     }
 
     @Test
@@ -100,7 +100,7 @@ class LeaderPollTest extends ObservedCity {
 
     private Duration missing() {
         observer.poll(jakarta);
-        return ((Observation.Observed) jakarta.evidence()).primaryMissingFor();
+        return ((Observation.Observed) jakarta.observation()).primaryMissingFor();
     }
 
     @Test
@@ -114,7 +114,7 @@ class LeaderPollTest extends ObservedCity {
 
         patroni.open = true;
         assertEquals(Duration.ZERO, missing());
-        assertFalse(jakarta.evidence().certainlyReadOnly());
+        assertFalse(jakarta.observation().certainlyReadOnly());
     }
 
     @Test
@@ -124,7 +124,7 @@ class LeaderPollTest extends ObservedCity {
 
         clock.passes(EVERY);
         observer.poll(jakarta);
-        jakarta.looks().renewing();
+        jakarta.members().renewing();
         clock.passes(Duration.ofMillis(500));
         observer.poll(jakarta);
         assertEquals(List.of(), asked);
@@ -158,7 +158,7 @@ class LeaderPollTest extends ObservedCity {
 
         assertEquals(
                 patroni.ttl,
-                jakarta.evidence().settings().orElseThrow().timing().ttl(),
+                jakarta.observation().settings().orElseThrow().timing().ttl(),
                 asked::toString);
     }
 
@@ -181,21 +181,21 @@ class LeaderPollTest extends ObservedCity {
 
         assertEquals(1, Collections.frequency(asked, "status a"));
         assertTrue(asked.contains("status b"), asked::toString);
-        assertTrue(jakarta.evidence().running(Member.Role.PRIMARY).isEmpty());
+        assertTrue(jakarta.observation().running(Member.Role.PRIMARY).isEmpty());
     }
 
     @Test
     void nothing_is_done_before_all_members_were_asked() {
         observer.poll(jakarta);
-        assertFalse(jakarta.looks().awaitsCloseLook(true));
-        assertTrue(jakarta.looks().awaitsCloseLook(false));
-        assertTrue(jakarta.looks().lookDue(EVERY));
+        assertFalse(jakarta.members().awaitsCloseLook(true));
+        assertTrue(jakarta.members().awaitsCloseLook(false));
+        assertTrue(jakarta.members().lookDue(EVERY));
         clock.passes(Duration.ofMillis(1));
 
         observer.poll(jakarta);
 
         assertTrue(asked.contains("status b"), asked::toString);
-        assertFalse(jakarta.looks().awaitsCloseLook(false));
+        assertFalse(jakarta.members().awaitsCloseLook(false));
     }
 
     /** Only what members said after the configuration was read proves that a standby city has no primary. */
@@ -215,6 +215,6 @@ class LeaderPollTest extends ObservedCity {
 
         assertEquals(2, Collections.frequency(asked, "status b"), asked::toString);
         assertTrue(asked.lastIndexOf("status b") > asked.lastIndexOf("config b"), asked::toString);
-        assertTrue(jakarta.evidence().standsBy());
+        assertTrue(jakarta.observation().standsBy());
     }
 }

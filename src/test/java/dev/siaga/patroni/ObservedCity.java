@@ -4,7 +4,7 @@ import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.postgres.Listening;
 import dev.siaga.city.NoNodes;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.TurnedClock;
@@ -28,7 +28,7 @@ abstract class ObservedCity {
     final AnsweringPatroni patroni = new AnsweringPatroni(clock);
     final List<String> asked = patroni.asked;
 
-    final EstateRuntime jakarta = GivenEstate.at(clock);
+    final EstateState jakarta = GivenEstate.at(clock);
     final PatroniMembers members = new Members();
     final PatroniPoller observer = new PatroniPoller(
             patroni,

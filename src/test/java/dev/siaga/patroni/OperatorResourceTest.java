@@ -9,7 +9,7 @@ import dev.siaga.adapter.patroni.ConfigPatch;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.city.EstatePods;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Permit;
@@ -37,7 +37,7 @@ class OperatorResourceTest {
 
     KubernetesClient client;
 
-    private final EstateRuntime estate = GivenEstate.of(GivenEstate.KEY, GivenEstate.JAKARTA);
+    private final EstateState estate = GivenEstate.of(GivenEstate.KEY, GivenEstate.JAKARTA);
     private EstatePods pods;
     private OperatorResource resources;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.engine.Order;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.TurnedClock;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** A city has won with {@code db-1}, and {@code db-0}, which was primary before, has Patroni's lock. */
 class ReleaseLeaderLockTest {
     private final TurnedClock clock = new TurnedClock();
-    private final EstateRuntime jakarta = GivenEstate.at(clock);
+    private final EstateState jakarta = GivenEstate.at(clock);
     private final List<String> unlockedFor = new ArrayList<>();
 
     @BeforeEach

@@ -10,7 +10,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.PatroniMember;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.SynchronousEstate;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 /** Jakarta stops receiving.  */
 @Timeout(60)
 class ReloadBarrierTest {
-    private final EstateRuntime jakarta = SynchronousEstate.on(OperatorClock.SYSTEM);
+    private final EstateState jakarta = SynchronousEstate.on(OperatorClock.SYSTEM);
     private final AtomicInteger reads = new AtomicInteger();
     private final AtomicInteger loops = new AtomicInteger();
     private volatile boolean busy = true;
@@ -65,7 +65,7 @@ class ReloadBarrierTest {
             }
 
             @Override
-            public List<PatroniMember> reachable(EstateRuntime estate) {
+            public List<PatroniMember> reachable(EstateState estate) {
                 return List.of(member);
             }
         };

@@ -7,7 +7,7 @@ import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.adapter.postgres.Listening;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Permit;
@@ -34,7 +34,7 @@ class ShutdownProbeTest {
     private static final Member PRIMARY = GivenEstate.runs(Member.Role.PRIMARY);
 
     private final List<String> asked = new ArrayList<>();
-    private final EstateRuntime estate = GivenEstate.heard(Map.of());
+    private final EstateState estate = GivenEstate.heard(Map.of());
     private Listening answer = Listening.YES;
     private final ShutdownProbe end = new ShutdownProbe((host, port) -> {
         asked.add(host + " " + port);

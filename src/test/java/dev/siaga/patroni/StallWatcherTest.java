@@ -128,7 +128,7 @@ class StallWatcherTest extends ObservedCity {
 
         watcher.look(jakarta, GivenEstate.city(JAKARTA).getSpec());
 
-        assertEquals(List.of(), jakarta.streams().stalls().stalls());
+        assertEquals(List.of(), jakarta.replication().stalls().stalls());
     }
 
     @Test
@@ -136,9 +136,9 @@ class StallWatcherTest extends ObservedCity {
         patroni.stuck.put("b", segment(10));
         look(4);
 
-        jakarta.streams().stalls().cloned("b");
+        jakarta.replication().stalls().cloned("b");
 
-        assertEquals(List.of(), jakarta.streams().stalls().stalls());
+        assertEquals(List.of(), jakarta.replication().stalls().stalls());
         assertEquals(
                 List.of(new Stall(
                         new Stall.Place("b", segment(10), "a", 1, Stall.Kind.RUNS), Duration.ZERO, Duration.ZERO, 1)),
@@ -160,10 +160,10 @@ class StallWatcherTest extends ObservedCity {
     @Test
     void a_standby_leader_goes_by_what_the_primary_tells_while_that_database_is_reached() {
         standsBy(keeps(KEPT));
-        jakarta.ways().told(BANDUNG, clock.nanoTime(), Optional.empty());
+        jakarta.peers().told(BANDUNG, clock.nanoTime(), Optional.empty());
         assertEquals(Duration.ZERO, unkept(2));
 
-        jakarta.ways().told(BANDUNG, clock.nanoTime(), Optional.of(Duration.ofMillis(5)));
+        jakarta.peers().told(BANDUNG, clock.nanoTime(), Optional.of(Duration.ofMillis(5)));
         assertEquals(EVERY.multipliedBy(4), unkept(5));
         assertEquals(List.of(), degraded(), "the city's lag tells of it");
 
@@ -174,7 +174,7 @@ class StallWatcherTest extends ObservedCity {
     @Test
     void a_primary_of_an_earlier_version_tells_nothing_so_no_time_counts() {
         standsBy("");
-        jakarta.ways().told(BANDUNG, clock.nanoTime(), Optional.of(Duration.ofMillis(5)));
+        jakarta.peers().told(BANDUNG, clock.nanoTime(), Optional.of(Duration.ofMillis(5)));
 
         assertEquals(Duration.ZERO, unkept(5));
     }
@@ -210,11 +210,11 @@ class StallWatcherTest extends ObservedCity {
     /** The estate's log left Jakarta's in the 10th segment. */
     private void turns(long kept, long ownBytes) {
         standsBy(keeps(segment(kept)));
-        jakarta.ways().told(BANDUNG, clock.nanoTime(), Optional.of(Duration.ofMillis(5)));
+        jakarta.peers().told(BANDUNG, clock.nanoTime(), Optional.of(Duration.ofMillis(5)));
         Lsn end = new Lsn(segment(10).bytes() + ownBytes);
         patroni.stuck.putAll(Map.of("a", end, "b", end));
         look(1);
-        jakarta.streams().stalls().turns(new Divergence(1, segment(10), end, end, Optional.empty()));
+        jakarta.replication().stalls().turns(new Divergence(1, segment(10), end, end, Optional.empty()));
     }
 
     private static String keeps(Lsn from) {
@@ -244,7 +244,7 @@ class StallWatcherTest extends ObservedCity {
             asked.clear();
             watcher.look(jakarta, GivenEstate.city(JAKARTA).getSpec());
         }
-        return jakarta.streams().stalls().stalls();
+        return jakarta.replication().stalls().stalls();
     }
 
     private Duration unkept(int looks) {
@@ -254,7 +254,7 @@ class StallWatcherTest extends ObservedCity {
     }
 
     private List<String> degraded() {
-        return jakarta.affairs().standing().degraded();
+        return jakarta.health().standing().degraded();
     }
 
     private static Lsn segment(long number) {

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.api.v1alpha1.KeptCopy;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.lab.SingleCity;
@@ -54,7 +54,7 @@ class StorageInspectorIT {
     private static KubernetesClient client;
 
     private final TurnedClock clock = new TurnedClock(Instant.now());
-    private final EstateRuntime estate = GivenEstate.at(clock);
+    private final EstateState estate = GivenEstate.at(clock);
     private final List<Pod> pods = new ArrayList<>();
     private Maker maker = Maker.NONE;
     private String configuration = "{\"postgresql\": {\"bin_name\": {\"pg_rewind\": \"/etc/siaga/guard-rewind.sh\"}}}";
@@ -95,7 +95,7 @@ class StorageInspectorIT {
         assertEquals(
                 new Storage.Inspection(List.of("data-retained"), List.of(), Optional.empty(), Copy.ASSURED),
                 inspect(true));
-        KeptCopy copy = estate.affairs().storage().copies().getFirst();
+        KeptCopy copy = estate.health().storage().copies().getFirst();
         assertEquals("PersistentVolume volume-retained null", copy.kind() + " " + copy.name() + " " + copy.expiresAt());
     }
 
@@ -122,7 +122,7 @@ class StorageInspectorIT {
         await().atMost(Duration.ofSeconds(60)).until(() -> inspect(true).copy() instanceof Copy.Pending);
         var snapshot = client.genericKubernetesResources("snapshot.storage.k8s.io/v1", "VolumeSnapshot")
                 .inNamespace(NAMESPACE)
-                .withName(estate.affairs().storage().copies().getFirst().name());
+                .withName(estate.health().storage().copies().getFirst().name());
         snapshot.patch(MERGE, "{\"status\": {\"readyToUse\": false}}");
         clock.passes(Duration.ofMinutes(10));
         assertTrue(assertInstanceOf(Copy.Impossible.class, inspect(true).copy())
@@ -142,7 +142,7 @@ class StorageInspectorIT {
         clock.passes(Duration.ofDays(1));
         inspector.expire(estate);
         assertNull(snapshot.get());
-        assertEquals(List.of(), estate.affairs().storage().copies());
+        assertEquals(List.of(), estate.health().storage().copies());
     }
 
     @Test
@@ -173,7 +173,7 @@ class StorageInspectorIT {
         String name = "wal-%d-%d-%s".formatted(backup, archived, kept);
         member(name, "Retain", "{}");
         Instant commit = clock.now();
-        var storage = estate.affairs().storage();
+        var storage = estate.health().storage();
         storage.waiting(List.of(new Storage.WaitingRewind(
                 name, "id", "no room", Optional.of(commit).filter(_ -> kept))));
         assertNotEquals(Copy.ASSURED, rewind(Discard.Kind.REWIND_WITHOUT_COPY, "a"));

@@ -30,7 +30,7 @@ class StrangersTest extends ObservedCity {
         assertEquals(
                 "another Patroni answers at its address: %s of the cluster %s".formatted(name, scope),
                 assertInstanceOf(Member.Silent.class, first()).why());
-        assertFalse(jakarta.evidence().certainlyReadOnly());
+        assertFalse(jakarta.observation().certainlyReadOnly());
     }
 
     @Test
@@ -47,11 +47,11 @@ class StrangersTest extends ObservedCity {
         patroni.others.put("a", STRANGER);
 
         observer.poll(jakarta);
-        assertEquals(Optional.empty(), jakarta.evidence().settings());
+        assertEquals(Optional.empty(), jakarta.observation().settings());
 
         asked.clear();
         observer.poll(jakarta);
-        assertTrue(jakarta.evidence().settings().isPresent());
+        assertTrue(jakarta.observation().settings().isPresent());
         assertFalse(asked.contains("config a"), asked::toString);
     }
 
@@ -82,7 +82,7 @@ class StrangersTest extends ObservedCity {
     }
 
     private Member first() {
-        return jakarta.evidence().members().getFirst();
+        return jakarta.observation().members().getFirst();
     }
 
     private List<String> reachable() {

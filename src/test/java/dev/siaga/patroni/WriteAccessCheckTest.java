@@ -11,7 +11,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.Upkeep;
 import dev.siaga.city.EstatePods;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.model.Observation;
@@ -80,12 +80,12 @@ class WriteAccessCheckTest {
     @Test
     void aPatroniThatTakesChangesIsAskedAgainInHalfAMinute() {
         secret("right");
-        EstateRuntime estate = estate("rest");
+        EstateState estate = estate("rest");
 
         assertTrue(trial.due(estate));
         trial.attempt(estate);
 
-        assertEquals(Optional.empty(), estate.affairs().locked());
+        assertEquals(Optional.empty(), estate.health().locked());
         assertFalse(trial.due(estate));
         clock.passes(WriteAccessCheck.EVERY);
         assertTrue(trial.due(estate));
@@ -96,7 +96,7 @@ class WriteAccessCheckTest {
     @Test
     void aWrongPasswordIsNamedUntilItIsPutRight() {
         secret("wrong");
-        EstateRuntime estate = tried("rest");
+        EstateState estate = tried("rest");
 
         assertEquals(
                 Optional.of(
@@ -106,46 +106,46 @@ class WriteAccessCheckTest {
         assertTrue(trial.due(estate));
         secret("right");
         trial.attempt(estate);
-        assertEquals(Optional.empty(), estate.affairs().locked());
+        assertEquals(Optional.empty(), estate.health().locked());
     }
 
     @Test
     void aPasswordThatWasChangedEverywhereIsReadAnewAndNothingIsSaid() {
         secret("right");
-        EstateRuntime estate = tried("rest");
+        EstateState estate = tried("rest");
 
         secret("newer");
         password = Optional.of("newer");
         trial.attempt(estate);
 
-        assertEquals(Optional.empty(), estate.affairs().locked());
+        assertEquals(Optional.empty(), estate.health().locked());
     }
 
     @Test
     void whereNoSecretIsNamedOrThereThatIsSaid() {
-        EstateRuntime bare = tried(null);
-        EstateRuntime named = tried("rest");
+        EstateState bare = tried(null);
+        EstateState named = tried("rest");
 
         assertEquals(
                 Optional.of(
                         REFUSED
                                 + "name a Secret with the username and password of its restapi.authentication in the CityCluster's patroni.credentialsSecret"),
-                bare.affairs().locked());
+                bare.health().locked());
         assertEquals(
                 Optional.of(REFUSED + "there is no Secret rest in this namespace: create it, or name another"),
-                named.affairs().locked());
+                named.health().locked());
     }
 
     @Test
     void anAllowlistWithoutTheOperatorIsNamed() {
         secret("right");
         allowed = false;
-        EstateRuntime estate = tried("rest");
+        EstateState estate = tried("rest");
 
         assertEquals(
                 Optional.of(
                         "Patroni refuses changes by Siaga (HTTP 403): add the operator's addresses to its restapi.allowlist"),
-                estate.affairs().locked());
+                estate.health().locked());
     }
 
     @Test
@@ -153,12 +153,12 @@ class WriteAccessCheckTest {
         secret("right");
         allowed = false;
         forbidden = "client certificate required";
-        EstateRuntime estate = tried("rest");
+        EstateState estate = tried("rest");
 
         assertEquals(
                 Optional.of(
                         "Patroni wants to see a client certificate of Siaga (its restapi.verify_client): name a Secret with ca.crt, tls.crt and tls.key in the CityCluster's patroni.caSecret"),
-                estate.affairs().locked());
+                estate.health().locked());
     }
 
     @Test
@@ -174,8 +174,8 @@ class WriteAccessCheckTest {
     void silenceSaysNothingNewAndIsFollowedByAnotherTrialSoon() {
         secret("wrong");
         answers = false;
-        EstateRuntime estate = tried("rest");
-        assertEquals(Optional.empty(), estate.affairs().locked());
+        EstateState estate = tried("rest");
+        assertEquals(Optional.empty(), estate.health().locked());
         clock.passes(WriteAccessCheck.AGAIN);
         assertTrue(trial.due(estate));
 
@@ -183,38 +183,38 @@ class WriteAccessCheckTest {
         trial.attempt(estate);
         answers = false;
         trial.attempt(estate);
-        assertTrue(estate.affairs().locked().isPresent(), "what was refused stays refused");
+        assertTrue(estate.health().locked().isPresent(), "what was refused stays refused");
     }
 
     @Test
     void aSecretThatIsGoneWhileWhatItHeldStillWorksMakesTheCityWeaker() {
         secret("right");
-        EstateRuntime estate = tried("rest");
+        EstateState estate = tried("rest");
         client.secrets().inNamespace("orders").delete();
         members.readAnew(estate.local());
 
         trial.attempt(estate);
 
-        assertEquals(Optional.empty(), estate.affairs().locked());
+        assertEquals(Optional.empty(), estate.health().locked());
         assertEquals(
                 List.of("there is no Secret rest in this namespace: create it, or name another"),
-                estate.affairs().standing().degraded());
+                estate.health().standing().degraded());
         secret("right");
         members.readAnew(estate.local());
         trial.attempt(estate);
-        assertEquals(List.of(), estate.affairs().standing().degraded());
+        assertEquals(List.of(), estate.health().standing().degraded());
     }
 
-    private EstateRuntime estate(String credentialsSecret) {
-        EstateRuntime estate = GivenEstate.locked(credentialsSecret, clock);
+    private EstateState estate(String credentialsSecret) {
+        EstateState estate = GivenEstate.locked(credentialsSecret, clock);
         await().until(() -> !members.reachable(estate).isEmpty());
         assertFalse(trial.due(estate), "nobody knows yet who answers at that address");
         estate.observed(new Observation.Observed(clock.now(), List.of(), Optional.empty(), Duration.ZERO));
         return estate;
     }
 
-    private EstateRuntime tried(String credentialsSecret) {
-        EstateRuntime estate = estate(credentialsSecret);
+    private EstateState tried(String credentialsSecret) {
+        EstateState estate = estate(credentialsSecret);
         trial.attempt(estate);
         return estate;
     }

@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class DecisionEventsTest {
     private static final FailoverDecision STAND_BY = new FailoverDecision.MarkStandby(5, Reason.FOLLOWING, "stands by");
 
-    private final EstateRuntime estate = GivenEstate.heard(Map.of());
+    private final EstateState estate = GivenEstate.heard(Map.of());
     private final List<String> written = new ArrayList<>();
     private final DecisionEvents events = new DecisionEvents(new Announcer(null) {
         @Override
@@ -47,7 +47,7 @@ class DecisionEventsTest {
     @Test
     void a_returning_city_waits_out_the_grace_without_a_warning() {
         estate.permitSeen(new Permit.Primary(4, Instant.EPOCH));
-        long grace = estate.estate().timing().fenceGrace(estate.evidence()).toSeconds();
+        long grace = estate.estate().timing().fenceGrace(estate.observation()).toSeconds();
 
         heldUpAt(0, grace + 14);
         assertEquals(List.of("Normal stands by"), written);

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Lead;
 import dev.siaga.rules.failover.model.Followers;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 class EstateNewsTest {
     private final EstateNews news = new EstateNews(null, new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()));
-    private final EstateRuntime estate = GivenEstate.heard(Map.of());
+    private final EstateState estate = GivenEstate.heard(Map.of());
 
     @BeforeEach
     void jakarta_is_primary() {
@@ -105,7 +105,7 @@ class EstateNewsTest {
         news.looked(estate);
         assertEquals(0, told.size());
 
-        estate.looks().hurry();
+        estate.members().hurry();
         news.looked(estate);
         assertEquals(1, told.size());
     }
@@ -113,7 +113,7 @@ class EstateNewsTest {
     /** The successor goes on following, and from now on each moment counts. */
     @Test
     void so_is_a_planned_move_that_has_begun() {
-        EstateRuntime bandung = GivenEstate.of(GivenEstate.KEY, BANDUNG);
+        EstateState bandung = GivenEstate.of(GivenEstate.KEY, BANDUNG);
         GivenEstate.hears(bandung, Map.of("holder", holder(JAKARTA, 1), "epoch", epoch(JAKARTA, 1)));
         news.isNew(bandung);
         assertFalse(news.isNew(bandung));

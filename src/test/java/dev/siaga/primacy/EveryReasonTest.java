@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.cli.Plugin;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.page.OnThePage;
@@ -43,7 +43,7 @@ class EveryReasonTest {
     KubernetesClient client;
 
     private final FailoverPolicy policy = GivenEstate.policy();
-    private final EstateRuntime estate = GivenEstate.heard(Map.of());
+    private final EstateState estate = GivenEstate.heard(Map.of());
 
     @Test
     void a_city_that_holds_says_so_wherever_users_look() throws Exception {

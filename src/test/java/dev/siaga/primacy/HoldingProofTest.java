@@ -17,7 +17,7 @@ import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.Shard;
@@ -50,7 +50,7 @@ class HoldingProofTest {
     private static final long OTHER_SESSION = 8;
 
     private final TurnedClock clock = new TurnedClock();
-    private final EstateRuntime jakarta = GivenEstate.at(clock);
+    private final EstateState jakarta = GivenEstate.at(clock);
     private final Map<String, KeyValue> documents = new HashMap<>();
     private String cluster = "quorum";
     private long revision;
@@ -90,12 +90,12 @@ class HoldingProofTest {
             getClass().getClassLoader(), new Class<?>[] {Etcd.class}, (_, _, arguments) -> answer((Txn) arguments[0]));
     private final QuorumReader reader = new QuorumReader(null, quorum, clock, null) {
         @Override
-        public void catchUp(EstateRuntime estate) {
+        public void catchUp(EstateState estate) {
             readsAwaited++;
         }
     };
-    private final PrimacyKeeper keeper =
-            new PrimacyKeeper(quorum, sessions, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
+    private final PermitRenewer keeper =
+            new PermitRenewer(quorum, sessions, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
 
     @BeforeEach
     void it_holds_primacy() {

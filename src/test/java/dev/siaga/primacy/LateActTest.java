@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.patroni.Maker;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.QuorumReading;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Jakarta has decided to follow Bandung again. Before it does, another thread reads from the quorum. */
 class LateActTest {
-    private final EstateRuntime jakarta = SynchronousEstate.on(new TurnedClock());
+    private final EstateState jakarta = SynchronousEstate.on(new TurnedClock());
     private int changes;
 
     /** A suspicion has a number. With 0 there is none. */

@@ -3,7 +3,7 @@ package dev.siaga.primacy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.FailoverDecider;
@@ -22,7 +22,7 @@ class LevelStatusTest {
     /** Incidents take the level from there: each change of it is a line of their timelines. */
     @Test
     void statusHasTheLevelThatIsToldAndNotEveryOneThatIsSeen() {
-        EstateRuntime estate = GivenEstate.heard(Map.of());
+        EstateState estate = GivenEstate.heard(Map.of());
         GivenEstate.silent(estate, "connection refused");
         var told = new AlertLevel(SiagaLevel.SIAGA_2, List.of("jakarta sends no heartbeat"));
         estate.readiness().tell(DebouncedAlertLevel.at(told, NOON));
@@ -34,7 +34,7 @@ class LevelStatusTest {
         assertEquals("Siaga 2", status.levelHistory().getFirst().level());
     }
 
-    private static FailoverPolicyStatus status(EstateRuntime estate) {
+    private static FailoverPolicyStatus status(EstateState estate) {
         var seen = estate.snapshot(NOON);
         return PolicyStatusFactory.of(
                 GivenEstate.policy(),

@@ -9,7 +9,7 @@ import dev.siaga.adapter.patroni.PatroniAnswer;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.PatroniMember;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.TurnedClock;
@@ -37,7 +37,7 @@ class NewPrimaryTest {
     private static final String MEMBER = "orders-db-0";
 
     private final TurnedClock clock = new TurnedClock();
-    private final EstateRuntime jakarta = GivenEstate.at(clock);
+    private final EstateState jakarta = GivenEstate.at(clock);
     private final List<String> woken = new ArrayList<>();
     private String written = "standby_leader";
 

@@ -7,7 +7,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenShards;
 import dev.siaga.operator.Announcer;
@@ -91,7 +91,7 @@ class NextPolicyTest implements StatusDesk<FailoverPolicy> {
         }
 
         @Override
-        public Optional<EstateRuntime> find(EstateKey key) {
+        public Optional<EstateState> find(EstateKey key) {
             throw new AssertionError("that is the deleted policy's estate");
         }
     }

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.FailoverDecider;
@@ -33,7 +33,7 @@ class PolicyStatusFactoryTest {
     private static final String LONG_AGO = "2026-01-01T00:00:00Z";
 
     private final FailoverPolicy policy = GivenEstate.policy();
-    private final EstateRuntime estate = heard(Map.of(
+    private final EstateState estate = heard(Map.of(
             "holder", holder(BANDUNG, 4),
             "epoch", epoch(BANDUNG, 4),
             "cities/bandung", beacon(BANDUNG, "PRIMARY", 100),
@@ -227,7 +227,7 @@ class PolicyStatusFactoryTest {
         assertEquals("Normal", policy.getStatus().levelHistory().getFirst().level());
     }
 
-    private static EstateRuntime wellEstate() {
+    private static EstateState wellEstate() {
         return heard(Map.of(
                 "holder", holder(BANDUNG, 4),
                 "epoch", epoch(BANDUNG, 4),
@@ -246,7 +246,7 @@ class PolicyStatusFactoryTest {
         return seen(estate, now, Optional.empty());
     }
 
-    private FailoverPolicyStatus seen(EstateRuntime runtime, Instant now, Optional<String> obstacle) {
+    private FailoverPolicyStatus seen(EstateState runtime, Instant now, Optional<String> obstacle) {
         var snapshot = runtime.snapshot(now);
         return PolicyStatusFactory.of(
                 policy,

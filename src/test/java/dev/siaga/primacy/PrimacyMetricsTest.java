@@ -25,7 +25,7 @@ class PrimacyMetricsTest {
                 Map.of(
                         "holder", GivenEstate.holder(GivenEstate.JAKARTA, 1),
                         "epoch", GivenEstate.epoch(GivenEstate.JAKARTA, 1)));
-        estate.ways().told(GivenEstate.BANDUNG, 0, Optional.of(Duration.ofMillis(12)));
+        estate.peers().told(GivenEstate.BANDUNG, 0, Optional.of(Duration.ofMillis(12)));
 
         metrics.update(estate, SynchronousEstate.lacking(estate, Duration.ofMinutes(1), Optional.of("ANY 1 (x)")));
 

@@ -12,7 +12,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.engine.Engine;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Shard;
@@ -63,7 +63,7 @@ final class RecordedEstate {
     });
     private final LossReport loss = new LossReport(engine, moves);
     private final HistoryRecorder recorder = new HistoryRecorder(moves, engine);
-    private EstateRuntime estate = GivenEstate.at(clock);
+    private EstateState estate = GivenEstate.at(clock);
 
     void wins(long epoch, String reason) {
         take(Moves.opening(estate, estate.reading(), epoch, reason));
@@ -72,7 +72,7 @@ final class RecordedEstate {
     }
 
     void losesToBandung(long epoch) {
-        EstateRuntime bandung = GivenEstate.of(KEY, GivenEstate.BANDUNG, clock);
+        EstateState bandung = GivenEstate.of(KEY, GivenEstate.BANDUNG, clock);
         GivenEstate.hears(bandung, documents);
         take(Moves.opening(bandung, bandung.reading(), epoch, "HolderLost"));
         holds(GivenEstate.BANDUNG, epoch);

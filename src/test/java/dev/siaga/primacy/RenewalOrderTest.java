@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.TurnedClock;
 import dev.siaga.rules.failover.model.Permit;
@@ -32,11 +32,11 @@ class RenewalOrderTest {
         assertEquals(List.of(running, standby, ended), RenewalRounds.byEndOfPermit(List.of(standby, ended, running)));
     }
 
-    private EstateRuntime endingIn(int seconds) {
+    private EstateState endingIn(int seconds) {
         return with(new Permit.Primary(1, clock.now().plusSeconds(seconds)));
     }
 
-    private EstateRuntime with(Permit permit) {
+    private EstateState with(Permit permit) {
         var estate = GivenEstate.at(clock);
         estate.permitSeen(permit);
         return estate;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Shard;
@@ -39,9 +39,9 @@ class RenewalRoundsTest {
 
     private final CompletableFuture<Void> othersAnswered = new CompletableFuture<>();
     private final Queue<Long> countedFrom = new ConcurrentLinkedQueue<>();
-    private final PrimacyKeeper keeper = new PrimacyKeeper(null, null, null, null, null) {
+    private final PermitRenewer keeper = new PermitRenewer(null, null, null, null, null) {
         @Override
-        void renew(EstateRuntime estate, Sessions.Proof session) {
+        void renew(EstateState estate, Sessions.Proof session) {
             if (estate.key().equals(GivenEstate.KEY)) {
                 countedFrom.add(session.sentAt().getEpochSecond());
             } else {
@@ -59,7 +59,7 @@ class RenewalRoundsTest {
     /** A first permit is counted from the session's last renewal: after an old one it would end almost at once. */
     @Test
     void the_session_is_renewed_in_time_also_before_an_estate_is_adopted() {
-        EstateRuntime estate = GivenEstate.at(clock);
+        EstateState estate = GivenEstate.at(clock);
 
         for (int second = 0; second <= 4; second++) {
             rounds.turn(List.of(estate));
@@ -81,11 +81,11 @@ class RenewalRoundsTest {
 
     @Test
     void a_permit_does_not_wait_behind_hundreds_of_heartbeats() {
-        List<EstateRuntime> estates = new ArrayList<>(IntStream.range(0, 400)
+        List<EstateState> estates = new ArrayList<>(IntStream.range(0, 400)
                 .mapToObj(i -> standby(new EstateKey("shop-" + i, "orders")))
                 .toList());
         rounds.turn(estates);
-        EstateRuntime primary = standby(GivenEstate.KEY);
+        EstateState primary = standby(GivenEstate.KEY);
         GivenEstate.hears(
                 primary, Map.of("holder", GivenEstate.holder(JAKARTA, 1), "epoch", GivenEstate.epoch(JAKARTA, 1)));
         estates.add(primary);
@@ -96,8 +96,8 @@ class RenewalRoundsTest {
         await().until(() -> countedFrom.contains(2L));
     }
 
-    private EstateRuntime standby(EstateKey key) {
-        EstateRuntime estate = GivenEstate.of(key, JAKARTA, clock);
+    private EstateState standby(EstateKey key) {
+        EstateState estate = GivenEstate.of(key, JAKARTA, clock);
         estate.permitSeen(new Permit.Standby(1));
         estate.observed(GivenEstate.look(clock.now(), true));
         return estate;

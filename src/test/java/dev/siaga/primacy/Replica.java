@@ -10,7 +10,7 @@ import dev.siaga.city.WayWatcher;
 import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.TrafficPlan;
@@ -113,12 +113,12 @@ public final class Replica {
         boolean standsBy();
     }
 
-    private final EstateRuntime runtime;
+    private final EstateState runtime;
     private final Guard guard;
     private final QuorumReader reader;
     private final Sessions sessions;
-    private final PrimacyKeeper keeper;
-    private final Primacy primacy;
+    private final PermitRenewer keeper;
+    private final EpochTransactions primacy;
     private final StandingBy standingBy;
     private final WayWatcher ways;
     private final Moves moves;
@@ -140,7 +140,7 @@ public final class Replica {
             ExecutorService threads,
             Parsed parsed,
             Function<VanishedPods, Optional<Engine>> insteadOfPatroni) {
-        runtime = new EstateRuntime(KEY, self, manifests(estate), clock);
+        runtime = new EstateState(KEY, self, manifests(estate), clock);
         vanished = new VanishedPods(clock::nanoTime);
         members = new StandIns.Members(api, vanished);
 
@@ -148,8 +148,8 @@ public final class Replica {
         Permits permits = new StandIns.StoredPermits(api);
         sessions = new StandIns.StoredSessions(etcd, api, clock, shard);
         reader = new QuorumReader(new StandIns.Only(members, clock, runtime), etcd, clock, key -> parsed.parser);
-        keeper = new PrimacyKeeper(etcd, sessions, permits, reader, METRICS);
-        primacy = new Primacy(etcd, sessions, permits, guard);
+        keeper = new PermitRenewer(etcd, sessions, permits, reader, METRICS);
+        primacy = new EpochTransactions(etcd, sessions, permits, guard);
         ways = new WayWatcher(api::roundTrip, threads, () -> true);
         moves = new Moves(etcd, sessions);
         var parts = new PatroniParts();
@@ -167,7 +167,7 @@ public final class Replica {
         history = new HistoryRecorder(moves, engine);
     }
 
-    public EstateRuntime runtime() {
+    public EstateState runtime() {
         return runtime;
     }
 
@@ -176,10 +176,10 @@ public final class Replica {
         if (epoch > 0) {
             runtime.remember(epoch, holder);
         }
-        quorum.ifPresent(runtime.sight()::remember);
+        quorum.ifPresent(runtime.quorum()::remember);
     }
 
-    public Primacy primacy() {
+    public EpochTransactions primacy() {
         return primacy;
     }
 
@@ -200,7 +200,7 @@ public final class Replica {
     }
 
     public boolean lookDue() {
-        return runtime.looks().lookDue(LOOK_EVERY);
+        return runtime.members().lookDue(LOOK_EVERY);
     }
 
     /** Asks whom it is time to ask for the ways between the cities. */
@@ -224,7 +224,7 @@ public final class Replica {
     /** Whether there is anything that could be renewed. */
     public boolean looked() {
         return runtime.reading().holder().isPresent()
-                && runtime.looks().lookedWithin(runtime.estate().timing().permit());
+                && runtime.members().polledWithin(runtime.estate().timing().permit());
     }
 
     public Optional<String> execute(QuorumReading basis, FailoverDecision decision) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Replication;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.SynchronousEstate;
 import dev.siaga.operator.Conditions;
@@ -25,7 +25,7 @@ class ReplicationStatusTest {
     private static final String COUNTS = "\"receipts\":{\"waits\":true,\"suspicions\":0,\"suspected\":false}";
     private static final String RECEIVES = "\"leader\":\"surabaya-0\",\"watch\":{\"streaming\":true}";
 
-    private final EstateRuntime synchronous = SynchronousEstate.on(OperatorClock.SYSTEM);
+    private final EstateState synchronous = SynchronousEstate.on(OperatorClock.SYSTEM);
 
     @Test
     void an_estate_in_step_tells_what_each_commit_waits() {
@@ -95,14 +95,14 @@ class ReplicationStatusTest {
 
     @Test
     void an_estate_whose_commits_wait_for_nobody_has_no_condition() {
-        EstateRuntime estate = GivenEstate.at(OperatorClock.SYSTEM);
+        EstateState estate = GivenEstate.at(OperatorClock.SYSTEM);
         hear(estate, "\"retired\":false", RECEIVES, 12_345);
 
         assertEquals("none", words(estate));
         assertEquals(new Replication("Asynchronous", null, null), told(estate, Optional.empty()));
     }
 
-    private static void hear(EstateRuntime estate, String ofEpoch, String ofSurabaya, int wayMicros) {
+    private static void hear(EstateState estate, String ofEpoch, String ofSurabaya, int wayMicros) {
         GivenEstate.hears(
                 estate,
                 Map.of(
@@ -124,28 +124,28 @@ class ReplicationStatusTest {
         return document.substring(0, document.length() - 1) + "," + more + "}";
     }
 
-    private static Replication told(EstateRuntime estate, Optional<Replication> before) {
+    private static Replication told(EstateState estate, Optional<Replication> before) {
         return ReplicationStatus.of(estate, seen(estate)).orElseThrow().told(before);
     }
 
-    private static String words(EstateRuntime estate) {
+    private static String words(EstateState estate) {
         return words(estate, seen(estate));
     }
 
-    private static String words(EstateRuntime estate, Snapshot seen) {
+    private static String words(EstateState estate, Snapshot seen) {
         Optional<Condition> condition =
                 ReplicationStatus.condition(new Conditions(null, 1L), ReplicationStatus.of(estate, seen), seen);
         return condition.map(c -> c.getStatus() + " " + c.getReason()).orElse("none");
     }
 
-    private static Snapshot seen(EstateRuntime estate, Member member) {
+    private static Snapshot seen(EstateState estate, Member member) {
         Snapshot seen = seen(estate);
         return new Altered(seen)
                 .with(GivenEstate.look(seen.now(), true, member))
                 .snapshot();
     }
 
-    private static Snapshot seen(EstateRuntime estate) {
+    private static Snapshot seen(EstateState estate) {
         return estate.snapshot(estate.clock().now());
     }
 }

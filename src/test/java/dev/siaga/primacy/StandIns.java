@@ -7,7 +7,7 @@ import dev.siaga.city.PodSelection;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenShards;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.fence.AdmissionManifest;
@@ -50,7 +50,7 @@ final class StandIns {
         }
 
         @Override
-        public boolean seal(EstateRuntime estate, Stored stored) {
+        public boolean seal(EstateState estate, Stored stored) {
             Optional<Boolean> broken = stored.permit() instanceof Permit.Primary p
                     ? api.sealed(p.endedAt(estate.clock().now()))
                     : Optional.empty();
@@ -102,7 +102,7 @@ final class StandIns {
         }
 
         @Override
-        public void check(EstateRuntime estate) {
+        public void check(EstateState estate) {
             if (due(estate)) {
                 estate.guard().checking();
                 api.bindGuard();
@@ -111,7 +111,7 @@ final class StandIns {
         }
 
         @Override
-        public Optional<String> ensure(EstateRuntime estate) {
+        public Optional<String> ensure(EstateState estate) {
             estate.guard().checking();
             api.bindGuard();
             return Optional.empty();
@@ -119,9 +119,9 @@ final class StandIns {
     }
 
     static final class Only extends EstateRegistry {
-        private final List<EstateRuntime> estate;
+        private final List<EstateState> estate;
 
-        Only(PatroniMembers members, OperatorClock clock, EstateRuntime estate) {
+        Only(PatroniMembers members, OperatorClock clock, EstateState estate) {
             super(
                     null,
                     List.of(members),
@@ -132,12 +132,12 @@ final class StandIns {
         }
 
         @Override
-        public Collection<EstateRuntime> all() {
+        public Collection<EstateState> all() {
             return estate;
         }
 
         @Override
-        public Optional<EstateRuntime> find(EstateKey key) {
+        public Optional<EstateState> find(EstateKey key) {
             return Replica.KEY.equals(key) ? Optional.of(estate.getFirst()) : Optional.empty();
         }
     }
@@ -187,12 +187,12 @@ final class StandIns {
         }
 
         @Override
-        public Optional<String> deleteOld(EstateRuntime estate, Instant olderThan) {
+        public Optional<String> deleteOld(EstateState estate, Instant olderThan) {
             return api.deleteOld(olderThan);
         }
 
         @Override
-        public Optional<String> replace(EstateRuntime estate, String member) {
+        public Optional<String> replace(EstateState estate, String member) {
             api.replace(member);
             return Optional.empty();
         }
@@ -207,7 +207,7 @@ final class StandIns {
         }
 
         @Override
-        public Storage.Inspection inspect(EstateRuntime estate, Discard discard, boolean make) {
+        public Storage.Inspection inspect(EstateState estate, Discard discard, boolean make) {
             return api.inspect(discard, make);
         }
     }

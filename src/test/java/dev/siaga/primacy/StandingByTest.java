@@ -3,7 +3,7 @@ package dev.siaga.primacy;
 import static dev.siaga.estate.GivenEstate.KEY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.TurnedClock;
@@ -23,7 +23,7 @@ class StandingByTest {
     private static KubernetesClient client;
 
     private final TurnedClock clock = new TurnedClock(Instant.parse("2026-11-20T12:00:00Z"));
-    private final EstateRuntime jakarta = GivenEstate.at(clock);
+    private final EstateState jakarta = GivenEstate.at(clock);
     private final Permits permits = new Permits(client);
 
     /** The decision is of epoch 5, and allows for two seconds between the clocks. */

@@ -9,7 +9,7 @@ import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.WholeOperator;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.lab.Strain;
 import dev.siaga.quorum.CountsHearing.Heard;
@@ -44,7 +44,7 @@ class CountsIT {
     EtcdClient etcd;
 
     private final EstateKey estate = new EstateKey("counts-" + UUID.randomUUID(), "orders");
-    private final EstateRuntime inJakarta = GivenEstate.of(estate, GivenEstate.JAKARTA);
+    private final EstateState inJakarta = GivenEstate.of(estate, GivenEstate.JAKARTA);
 
     @AfterEach
     void resume() {

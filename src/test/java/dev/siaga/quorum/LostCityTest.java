@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Quorum;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ class LostCityTest extends ReadEstates {
 
     @Test
     void moves_without_end_neither_silence_an_estate_nor_hide_its_last_move() {
-        EstateRuntime estate = estate(0);
+        EstateState estate = estate(0);
         reader.readAll();
         String spaces = " ".repeat(5_000);
         IntStream.range(0, 2_000)
@@ -63,8 +63,8 @@ class LostCityTest extends ReadEstates {
 
     @Test
     void a_holder_that_is_too_long_is_not_taken_for_none() {
-        EstateRuntime estate = estate(0);
-        EstateRuntime other = estate(1);
+        EstateState estate = estate(0);
+        EstateState other = estate(1);
         quorum.put(estate.key().holderKey(), LONGEST);
 
         looks(2);
@@ -77,7 +77,7 @@ class LostCityTest extends ReadEstates {
 
     @Test
     void a_city_that_is_healed_is_heard_again() {
-        EstateRuntime estate = estate(0);
+        EstateState estate = estate(0);
         quorum.put(estate.key().beaconKey("surabaya"), LONGEST);
         looks(1);
         assertEquals(Set.of(JAKARTA, BANDUNG), heard(estate).heartbeats().keySet());

@@ -5,7 +5,7 @@ import static dev.siaga.estate.GivenEstate.epoch;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ class ManyEstatesTest extends ReadEstates {
 
     @Test
     void a_renewal_reads_its_own_estate_if_all_together_are_too_much() {
-        EstateRuntime estate = estate(0);
+        EstateState estate = estate(0);
         quorum.put(estate.key().epochKey(), epoch(JAKARTA, 5));
         quorum.put(estate(1).key().beaconKey("surabaya"), "x".repeat(ShortAnswers.LONGEST));
         looks(1);
@@ -60,7 +60,7 @@ class ManyEstatesTest extends ReadEstates {
         quorum.asked = 0;
         quorum.meanwhile = () -> {
             quorum.meanwhile = () -> {};
-            for (EstateRuntime estate : estates.values()) {
+            for (EstateState estate : estates.values()) {
                 quorum.put(estate.key().epochKey(), epoch(JAKARTA, 5));
                 renewals.add(Thread.startVirtualThread(() -> reader.catchUp(estate)));
             }

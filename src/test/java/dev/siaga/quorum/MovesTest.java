@@ -19,7 +19,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.QuorumSettings;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Shard;
@@ -126,7 +126,7 @@ class MovesTest {
     @Test
     void aMoveCountsFromTheLastSignOfTheOldHolderAndNotFromTheEndOfItsLease() {
         String epoch = GivenEstate.epoch(GivenEstate.BANDUNG, 4);
-        EstateRuntime estate = heard(Map.of("epoch", epoch, "holder", GivenEstate.holder(GivenEstate.BANDUNG, 4)));
+        EstateState estate = heard(Map.of("epoch", epoch, "holder", GivenEstate.holder(GivenEstate.BANDUNG, 4)));
         Instant lastSign = Instant.now();
         await().until(() -> Instant.now().isAfter(lastSign.plusMillis(20)));
         estate.quorumSaid(System.nanoTime(), GivenEstate.revision(2), GivenEstate.reading(Map.of("epoch", epoch)));
@@ -139,7 +139,7 @@ class MovesTest {
 
     @Test
     void whatAFailoverCostIsUnknownWithItsBoundAndNeverZero() {
-        EstateRuntime estate = heard(Map.of("epoch", GivenEstate.epoch(GivenEstate.BANDUNG, 4)));
+        EstateState estate = heard(Map.of("epoch", GivenEstate.epoch(GivenEstate.BANDUNG, 4)));
 
         MoveDocument failover = written(Moves.opening(estate, estate.reading(), 5, "HolderLost"));
 
@@ -152,7 +152,7 @@ class MovesTest {
 
     @Test
     void aPlannedMoveProvesThatNothingWasLost() {
-        EstateRuntime estate = heard(Map.of(
+        EstateState estate = heard(Map.of(
                 "epoch", GivenEstate.epoch(GivenEstate.BANDUNG, 4).replace("\"position\":100", "\"position\":0")));
 
         MoveDocument planned = written(Moves.opening(estate, estate.reading(), 5, "SwitchedOver"));
@@ -179,7 +179,7 @@ class MovesTest {
 
     /** Bandung held that epoch, and Jakarta the next, which is forgotten. */
     private static PrimaryChange afterARestoreToEpoch3(long permitOfBandung) {
-        EstateRuntime estate = heard(Map.of(
+        EstateState estate = heard(Map.of(
                 "epoch", GivenEstate.epoch(GivenEstate.BANDUNG, 3).replace("\"position\":100", "\"position\":0"),
                 "cities/bandung",
                         GivenEstate.beacon(GivenEstate.BANDUNG, "STANDBY", 100)
@@ -204,7 +204,7 @@ class MovesTest {
     void anOldPrimaryThatCannotTellWhereItsLogEndedLeavesItBounded() {
         stored = MOVE.replace(
                 "}", ",\"from\":\"bandung\",\"lossBound\":{\"atLeast\":3,\"atMost\":90,\"millis\":18000}}");
-        EstateRuntime estate = heard(Map.of("moves/4", stored));
+        EstateState estate = heard(Map.of("moves/4", stored));
         moves().diverged(estate, 4, counted(0, 5000), true);
         MoveDocument told = written((Operation.Put) sent.getFirst().then().getFirst());
 
@@ -232,7 +232,7 @@ class MovesTest {
     @Test
     void aMoveEndedWhenItsPrimaryWasFirstSeenToStayHoweverLateThatIsWritten() {
         var clock = new TurnedClock();
-        EstateRuntime estate = GivenEstate.at(clock);
+        EstateState estate = GivenEstate.at(clock);
         GivenEstate.hears(estate, Map.of("moves/4", MOVE));
         Instant won = clock.now();
         estate.permitSeen(new Permit.Primary(4, won.plusSeconds(100)));
@@ -247,8 +247,8 @@ class MovesTest {
         assertEquals(won.plusSeconds(20).toString(), told.completedAt());
     }
 
-    private static EstateRuntime promoted() {
-        EstateRuntime estate = heard(Map.of("moves/4", MOVE));
+    private static EstateState promoted() {
+        EstateState estate = heard(Map.of("moves/4", MOVE));
         estate.permitSeen(new Permit.Primary(4, Instant.now().plusSeconds(100)));
         estate.observed(GivenEstate.look(Instant.now(), false, GivenEstate.runs(Role.PRIMARY)));
         return estate;

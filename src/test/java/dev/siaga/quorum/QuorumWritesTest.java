@@ -50,7 +50,7 @@ class QuorumWritesTest {
 
         assertEquals(
                 remembered,
-                QuorumWrites.first(jakarta, jakarta.evidence(), 5, "7", true)
+                QuorumWrites.first(jakarta, jakarta.observation(), 5, "7", true)
                         .timelines()
                         .wins()
                         .size());

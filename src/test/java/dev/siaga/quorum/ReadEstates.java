@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
 import dev.siaga.operator.TurnedClock;
@@ -30,7 +30,7 @@ abstract class ReadEstates {
 
     final TurnedClock clock = new TurnedClock();
     final ShortAnswers quorum = new ShortAnswers();
-    final Map<EstateKey, EstateRuntime> estates = new LinkedHashMap<>();
+    final Map<EstateKey, EstateState> estates = new LinkedHashMap<>();
     final QuorumReader reader = new QuorumReader(new GivenEstates(estates, clock), quorum, clock, QuorumParser::new);
 
     void looks(int times) {
@@ -41,23 +41,23 @@ abstract class ReadEstates {
         }
     }
 
-    private static void beaconTaken(EstateRuntime estate) {
-        estate.sight()
+    private static void beaconTaken(EstateState estate) {
+        estate.quorum()
                 .wrote(
                         new QuorumAnswer.Answered<>("", GivenEstate.revision(9)),
                         estate.estate().timing());
     }
 
-    static Quorum.Reachable heard(EstateRuntime estate) {
+    static Quorum.Reachable heard(EstateState estate) {
         return assertInstanceOf(
                 Quorum.Reachable.class, estate.snapshot(Instant.now()).quorum());
     }
 
-    static List<Long> epochs(EstateRuntime estate) {
+    static List<Long> epochs(EstateState estate) {
         return estate.reading().moves().stream().map(PrimaryChange::epoch).toList();
     }
 
-    EstateRuntime estate(int number) {
+    EstateState estate(int number) {
         var key = new EstateKey("orders-" + number, "orders");
         quorum.put(key.holderKey(), holder(JAKARTA, 4));
         quorum.put(key.epochKey(), epoch(JAKARTA, 4));

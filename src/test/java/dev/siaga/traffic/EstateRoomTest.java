@@ -2,7 +2,7 @@ package dev.siaga.traffic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.rules.traffic.Room;
 import dev.siaga.rules.traffic.ServicesState;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Jakarta's operator has just started. An instance carries 200 requests a second, and Bandung's users make 1200. */
 class EstateRoomTest {
-    private final EstateRuntime estate = GivenEstate.withServices(Map.of());
+    private final EstateState estate = GivenEstate.withServices(Map.of());
     private final EstateRoom room = new EstateRoom();
 
     @BeforeEach
@@ -43,14 +43,14 @@ class EstateRoomTest {
     @Test
     void guests_who_are_here_already_are_not_counted_twice() {
         bandung("\"services\":{\"api\":\"NONE\"},\"sentTo\":{\"api\":\"jakarta\"}");
-        estate.affairs().loaded(OptionalDouble.of(1400), OptionalDouble.empty());
+        estate.health().loaded(OptionalDouble.of(1400), OptionalDouble.empty());
 
         assertEquals(1200, comingWith(7));
     }
 
     /** The requests a second that Jakarta expects, after one more look with so many instances ready. */
     private double comingWith(int ready) {
-        estate.affairs().serving(ready == 0 ? Map.of() : Map.of("api", Serving.MAIN), ServicesState.UNKNOWN);
+        estate.health().serving(ready == 0 ? Map.of() : Map.of("api", Serving.MAIN), ServicesState.UNKNOWN);
         var jakarta = GivenEstate.city(GivenEstate.JAKARTA);
         var api = new Room(ready, 12, 200);
         room.look(estate, jakarta, Map.of("api", api), Instant.EPOCH);

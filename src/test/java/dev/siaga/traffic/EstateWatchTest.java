@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.siaga.adapter.service.InstanceClient;
 import dev.siaga.adapter.wire.Reach;
 import dev.siaga.city.PodSelection;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.rules.traffic.Serving;
@@ -24,7 +24,7 @@ class EstateWatchTest {
     private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
 
     private final Map<Map<String, String>, List<Pod>> known = new HashMap<>();
-    private final EstateRuntime estate = GivenEstate.serving();
+    private final EstateState estate = GivenEstate.serving();
     private final EstateWatch watch = new EstateWatch(
             this::pods, new InstanceClient(new Reach(List::of)), Executors.newVirtualThreadPerTaskExecutor());
 

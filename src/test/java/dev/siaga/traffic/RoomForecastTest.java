@@ -3,7 +3,7 @@ package dev.siaga.traffic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Scaling;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +31,13 @@ class RoomForecastTest {
         assertEquals(List.of(), RoomForecast.ifLost(estate(1200, 12), GivenEstate.BANDUNG));
     }
 
-    private static EstateRuntime estate(int jakartas, int most) {
+    private static EstateState estate(int jakartas, int most) {
         var estate = GivenEstate.withServices(Map.of(
                 "cities/bandung",
                 beacon("bandung", 400, "\"rooms\":{\"api\":{\"ready\":2,\"most\":%d,\"carries\":200}}".formatted(most)),
                 "cities/surabaya",
                 beacon("surabaya", 100, "\"rooms\":{}")));
-        estate.affairs().loaded(OptionalDouble.of(jakartas), OptionalDouble.empty());
+        estate.health().loaded(OptionalDouble.of(jakartas), OptionalDouble.empty());
         return estate;
     }
 

@@ -4,7 +4,7 @@ import dev.siaga.app.OperatorCity;
 import dev.siaga.app.SampleEstate;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenShards;
 import dev.siaga.estate.TrafficPlan.Address;
@@ -72,7 +72,7 @@ abstract class SliceScenario {
     }
 
     /** The estate of a policy that was just applied. */
-    EstateRuntime applied() {
+    EstateState applied() {
         return GivenEstate.of(estate, GivenEstate.JAKARTA, clock);
     }
 

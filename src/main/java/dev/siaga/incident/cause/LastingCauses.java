@@ -1,7 +1,7 @@
 package dev.siaga.incident.cause;
 
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.incident.desk.EstateReporter;
 import dev.siaga.rules.incident.Cause;
 import jakarta.inject.Singleton;
@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 @Singleton
 class LastingCauses {
     private final EstateReporter reporter;
-    private final Remembered<Map<String, Standing>> standing = new Remembered<>(_ -> new ConcurrentHashMap<>());
+    private final PerEstate<Map<String, Standing>> standing = new PerEstate<>(_ -> new ConcurrentHashMap<>());
 
     /** Since when a cause is seen, or not, without a break. */
     private record Standing(boolean seen, Instant since) {}
@@ -24,12 +24,12 @@ class LastingCauses {
         this.reporter = reporter;
     }
 
-    void follow(EstateRuntime estate, String key, Optional<Cause> cause, Duration atLeast, Instant now) {
+    void follow(EstateState estate, String key, Optional<Cause> cause, Duration atLeast, Instant now) {
         follow(estate, key, cause, atLeast, Instant.MIN, now);
     }
 
     /** What is seen since no later than {@code told} is told by another incident already. */
-    void follow(EstateRuntime estate, String key, Optional<Cause> cause, Duration atLeast, Instant told, Instant now) {
+    void follow(EstateState estate, String key, Optional<Cause> cause, Duration atLeast, Instant told, Instant now) {
         switch (judge(estate, key, cause.isPresent(), atLeast, told, now)) {
             case DECLARE -> reporter.declare(estate, cause.orElseThrow());
             case CALM -> reporter.calm(estate, key, now);
@@ -43,7 +43,7 @@ class LastingCauses {
         CALM
     }
 
-    Say judge(EstateRuntime estate, String key, boolean seen, Duration atLeast, Instant told, Instant now) {
+    Say judge(EstateState estate, String key, boolean seen, Duration atLeast, Instant told, Instant now) {
         Instant since = standing.of(estate)
                 .compute(key, (_, known) -> known != null && known.seen() == seen ? known : new Standing(seen, now))
                 .since();
@@ -54,7 +54,7 @@ class LastingCauses {
     }
 
     /** Nobody can say whether it is there: what was seen before has not lasted, and has not ended. */
-    void lostSight(EstateRuntime estate, String key) {
+    void lostSight(EstateState estate, String key) {
         standing.of(estate).computeIfPresent(key, (_, known) -> known.seen() ? null : known);
     }
 }

@@ -6,7 +6,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentStatus;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.incident.mirror.MirrorSight.Mirroring;
 import dev.siaga.incident.resource.Origin;
 import dev.siaga.quorum.IncidentStore;
@@ -38,7 +38,7 @@ import org.jboss.logging.Logger;
 public final class EstateMirror {
     private static final Logger LOG = Logger.getLogger(EstateMirror.class);
 
-    private final EstateRuntime estate;
+    private final EstateState estate;
     private final IncidentStore store;
     private final Recreation recreation;
     private final Duration adoptAfter;
@@ -54,7 +54,7 @@ public final class EstateMirror {
 
     /** @param locals what was seen in the namespace so far, also before this estate was applied */
     EstateMirror(
-            EstateRuntime estate,
+            EstateState estate,
             IncidentStore store,
             Recreation recreation,
             Duration adoptAfter,
@@ -66,7 +66,7 @@ public final class EstateMirror {
         this.adoptAfter = adoptAfter;
     }
 
-    EstateRuntime estate() {
+    EstateState estate() {
         return estate;
     }
 

@@ -2,8 +2,8 @@ package dev.siaga.incident.mirror;
 
 import dev.siaga.api.v1alpha1.EstateSummary;
 import dev.siaga.api.v1alpha1.EstateSummary.IncidentElsewhere;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.quorum.MirrorDocuments.Head;
 import dev.siaga.quorum.MirrorDocuments.Headline;
 import dev.siaga.rules.failover.model.Quorum;
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  * @param current whether the quorum answered the last question
  */
 public record IncidentsElsewhere(List<IncidentElsewhere> all, boolean current) {
-    private static final Remembered<AtomicReference<IncidentsElsewhere>> LAST =
-            new Remembered<>(_ -> new AtomicReference<>(new IncidentsElsewhere(List.of(), false)));
+    private static final PerEstate<AtomicReference<IncidentsElsewhere>> LAST =
+            new PerEstate<>(_ -> new AtomicReference<>(new IncidentsElsewhere(List.of(), false)));
 
     /** One whose severity isn't reported may be the worst. */
     private static final Comparator<IncidentElsewhere> WORST_FIRST = Comparator.comparing(
@@ -33,7 +33,7 @@ public record IncidentsElsewhere(List<IncidentElsewhere> all, boolean current) {
             .thenComparing(IncidentElsewhere::city)
             .thenComparing(IncidentElsewhere::name);
 
-    public static IncidentsElsewhere of(EstateRuntime estate) {
+    public static IncidentsElsewhere of(EstateState estate) {
         return LAST.of(estate).get();
     }
 
@@ -47,7 +47,7 @@ public record IncidentsElsewhere(List<IncidentElsewhere> all, boolean current) {
                 current);
     }
 
-    void remember(EstateRuntime estate) {
+    void remember(EstateState estate) {
         LAST.of(estate).set(this);
     }
 

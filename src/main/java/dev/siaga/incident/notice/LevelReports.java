@@ -3,7 +3,7 @@ package dev.siaga.incident.notice;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Announcer;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.level.DebouncedAlertLevel;
@@ -40,7 +40,7 @@ public class LevelReports {
         this.calmAfter = calmAfter;
     }
 
-    public void report(FailoverPolicy policy, EstateRuntime estate, Snapshot seen) {
+    public void report(FailoverPolicy policy, EstateState estate, Snapshot seen) {
         DebouncedAlertLevel before =
                 estate.readiness().course().orElseGet(() -> remembered(policy, AlertLevel.of(seen), seen.now()));
         DebouncedAlertLevel now = before.seen(seen, calmAfter);

@@ -4,8 +4,8 @@ import dev.siaga.adapter.tracing.MoveTrace;
 import dev.siaga.adapter.tracing.MoveTracer;
 import dev.siaga.adapter.tracing.Passage;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
-import dev.siaga.estate.Remembered;
+import dev.siaga.estate.EstateState;
+import dev.siaga.estate.PerEstate;
 import dev.siaga.incident.cause.FailoverIncidents;
 import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.model.PrimaryChange;
@@ -27,7 +27,7 @@ public class MoveTraces {
     private static final Logger LOG = Logger.getLogger(MoveTraces.class);
 
     private final MoveTracer tracer;
-    private final Remembered<MoveCourse> courses = new Remembered<>(estate -> new MoveCourse(estate.self()));
+    private final PerEstate<MoveCourse> courses = new PerEstate<>(estate -> new MoveCourse(estate.self()));
 
     MoveTraces(MoveTracer tracer) {
         this.tracer = tracer;
@@ -39,13 +39,13 @@ public class MoveTraces {
     }
 
     /** The same of the move that is under way. */
-    public Optional<String> underway(EstateRuntime estate) {
+    public Optional<String> underway(EstateState estate) {
         return tracer.on()
                 ? courses.of(estate).underway(estate.reading().moves()).flatMap(move -> idOf(estate.key(), move))
                 : Optional.empty();
     }
 
-    public void follow(EstateRuntime estate, Snapshot seen, RuleResult result, FailoverIncidents incidents) {
+    public void follow(EstateState estate, Snapshot seen, RuleResult result, FailoverIncidents incidents) {
         if (!tracer.on()) {
             return;
         }
@@ -61,7 +61,7 @@ public class MoveTraces {
     }
 
     /** This city's writers are led to that city. */
-    public void led(EstateRuntime estate, City to) {
+    public void led(EstateState estate, City to) {
         if (tracer.on()) {
             MoveCourse course = courses.of(estate);
             synchronized (course) {
@@ -70,7 +70,7 @@ public class MoveTraces {
         }
     }
 
-    private static MoveCourse.Sight sight(EstateRuntime estate, Snapshot seen, RuleResult result) {
+    private static MoveCourse.Sight sight(EstateState estate, Snapshot seen, RuleResult result) {
         boolean won = estate.reading().moves().stream()
                 .anyMatch(move -> move.epoch() == seen.permit().epoch()
                         && move.promotedAt().isEmpty()
@@ -84,7 +84,7 @@ public class MoveTraces {
                 seen.now(), TraceStage.of(result, won), vacant, estate.reading().moves());
     }
 
-    private static MoveCourse.Context context(EstateRuntime estate, Snapshot seen, FailoverIncidents incidents) {
+    private static MoveCourse.Context context(EstateState estate, Snapshot seen, FailoverIncidents incidents) {
         return new MoveCourse.Context() {
             @Override
             public boolean expectsIncident(PrimaryChange move) {

@@ -10,7 +10,7 @@ import static dev.siaga.estate.GivenEstate.silent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.SynchronousEstate;
 import dev.siaga.operator.OperatorClock;
@@ -39,8 +39,8 @@ class EstateCausesTest {
     private static final FailoverDecision BREACH =
             new Hold(Reason.RECOVERY_POINT_EXCEEDED, "the best candidate is 9000 bytes behind: set onRpoBreach");
 
-    private final EstateRuntime served = heard(Map.of("holder", holder(BANDUNG, 4), "epoch", epoch(BANDUNG, 4)));
-    private final EstateRuntime vacant = heard(Map.of("epoch", epoch(BANDUNG, 4)));
+    private final EstateState served = heard(Map.of("holder", holder(BANDUNG, 4), "epoch", epoch(BANDUNG, 4)));
+    private final EstateState vacant = heard(Map.of("epoch", epoch(BANDUNG, 4)));
 
     EstateCausesTest() {
         vacant.permitSeen(new Permit.Standby(4));
@@ -55,7 +55,7 @@ class EstateCausesTest {
 
     @Test
     void commits_that_wait_for_cities_that_receive_nothing_call_a_human() {
-        EstateRuntime waiting = primary(SynchronousEstate.on(OperatorClock.SYSTEM));
+        EstateState waiting = primary(SynchronousEstate.on(OperatorClock.SYSTEM));
 
         assertEquals(
                 Optional.empty(),
@@ -70,7 +70,7 @@ class EstateCausesTest {
 
     @Test
     void commits_that_wait_for_nobody_because_the_policy_wants_it_are_told() {
-        EstateRuntime degrading = primary(SynchronousEstate.degrading());
+        EstateState degrading = primary(SynchronousEstate.degrading());
 
         Cause cause = EstateCauses.commits(KEY, SynchronousEstate.lacking(degrading, LONG, Optional.empty()))
                 .orElseThrow();
@@ -79,7 +79,7 @@ class EstateCausesTest {
         assertEquals("A failover of orders may lose writes", cause.title());
     }
 
-    private static EstateRuntime primary(EstateRuntime estate) {
+    private static EstateState primary(EstateState estate) {
         GivenEstate.hears(estate, Map.of("holder", holder(JAKARTA, 4), "epoch", epoch(JAKARTA, 4)));
         return estate;
     }
@@ -141,7 +141,7 @@ class EstateCausesTest {
 
     @Test
     void whoever_takes_over_ends_what_held_the_epoch_before() {
-        EstateRuntime next = heard(Map.of("holder", holder(BANDUNG, 5), "epoch", epoch(BANDUNG, 5)));
+        EstateState next = heard(Map.of("holder", holder(BANDUNG, 5), "epoch", epoch(BANDUNG, 5)));
 
         assertEquals(List.of("held/orders/4"), EstateCauses.heldKeys(KEY, seen(next)));
         assertEquals(Optional.empty(), EstateCauses.held(KEY, seen(next), FOLLOWING));
@@ -149,7 +149,7 @@ class EstateCausesTest {
 
     @Test
     void a_quorum_that_lost_its_data_is_held_for_a_human_under_the_epoch_that_the_cities_remember() {
-        EstateRuntime wiped = heard(Map.of());
+        EstateState wiped = heard(Map.of());
         wiped.permitSeen(new Permit.Standby(4));
         FailoverDecision wait = new Hold(Reason.QUORUM_WIPED, "the quorum lost data: waiting for [bandung]");
 
@@ -173,7 +173,7 @@ class EstateCausesTest {
 
     @Test
     void a_holder_whose_database_is_back_ends_what_was_told_of_its_own_epoch() {
-        EstateRuntime own = heard(Map.of("holder", holder(JAKARTA, 5), "epoch", epoch(JAKARTA, 5)));
+        EstateState own = heard(Map.of("holder", holder(JAKARTA, 5), "epoch", epoch(JAKARTA, 5)));
 
         assertEquals(List.of("held/orders/4", "held/orders/5"), EstateCauses.heldKeys(KEY, seen(own)));
     }
@@ -186,7 +186,7 @@ class EstateCausesTest {
         assertEquals(Optional.empty(), EstateCauses.held(KEY, seen(vacant), BREACH));
     }
 
-    private static Snapshot seen(EstateRuntime estate) {
+    private static Snapshot seen(EstateState estate) {
         return estate.snapshot(NOON);
     }
 }

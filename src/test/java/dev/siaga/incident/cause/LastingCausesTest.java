@@ -2,7 +2,7 @@ package dev.siaga.incident.cause;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.incident.cause.LastingCauses.Say;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LastingCausesTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
-    private final EstateRuntime estate = GivenEstate.heard(Map.of());
+    private final EstateState estate = GivenEstate.heard(Map.of());
     private final LastingCauses causes = new LastingCauses(null);
 
     @Test

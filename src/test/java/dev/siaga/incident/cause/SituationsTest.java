@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.incident.cause.Situations.Row;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.words.City;
@@ -238,12 +238,12 @@ class SituationsTest {
                 "completedAt":"2026-11-20T10:01:00Z","rtoSeconds":60}""".formatted(from, to, reason);
     }
 
-    private EstateRuntime estate() {
+    private EstateState estate() {
         return heard(documents);
     }
 
     private Map<String, Row> rows() {
-        EstateRuntime estate = estate();
+        EstateState estate = estate();
         return Situations.of(estate, estate.snapshot(NOON)).orElseThrow().rows();
     }
 

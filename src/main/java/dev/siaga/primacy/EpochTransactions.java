@@ -5,7 +5,7 @@ import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.PositionHistory;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.fence.Guard;
@@ -36,13 +36,13 @@ import java.util.function.UnaryOperator;
  * back at the quorum, and the permit under an epoch that is won. Safe to repeat, and safe when two replicas do them at once.
  */
 @Singleton
-public class Primacy {
+public class EpochTransactions {
     private final Etcd etcd;
     private final Sessions sessions;
     private final Permits permits;
     private final Guard guard;
 
-    public Primacy(Etcd etcd, Sessions sessions, Permits permits, Guard guard) {
+    public EpochTransactions(Etcd etcd, Sessions sessions, Permits permits, Guard guard) {
         this.etcd = etcd;
         this.sessions = sessions;
         this.permits = permits;
@@ -55,10 +55,10 @@ public class Primacy {
      *
      * @param seen what the quorum had said before that was decided. What it has said since may be another city's win
      */
-    public boolean contend(EstateRuntime estate, QuorumReading seen, long epoch, String reason) {
+    public boolean acquire(EstateState estate, QuorumReading seen, long epoch, String reason) {
         Optional<Sessions.Proof> session = session(estate);
         // Read once, because another thread may poll meanwhile.
-        Observation polled = estate.evidence();
+        Observation polled = estate.observation();
         Optional<String> system = polled.systemIdentifier();
         boolean adopted = reason.equals(Reason.ADOPTED.word());
         boolean placed = polled.designated().filter(m -> m.timeline() > 0).isPresent();
@@ -71,7 +71,7 @@ public class Primacy {
         EstateKey key = estate.key();
         EpochRecord won = QuorumWrites.first(estate, polled, epoch, system.get(), adopted);
         List<PositionHistory.Past> before =
-                estate.sight().arrivals().last(estate.estate().timing().recoveryPoint());
+                estate.quorum().arrivals().last(estate.estate().timing().recoveryPoint());
         Txn txn = Txn.when(
                         seen.holder()
                                 .filter(_ -> reason.equals(Reason.HOLDER_SEALED.word()))
@@ -99,7 +99,7 @@ public class Primacy {
      * Writes this city's permit under an epoch it has won. The holder's key is compared again, so that an operator that slept since it won
      * can't act on an epoch that has passed; if it sleeps after this read, the permit it writes has ended before anyone else may act.
      */
-    public boolean permit(EstateRuntime estate, long epoch) {
+    public boolean writePermit(EstateState estate, long epoch) {
         Optional<Sessions.Proof> session = session(estate);
         if (session.isEmpty() || !confirmed(estate, epoch, session.get())) {
             return false;
@@ -126,7 +126,7 @@ public class Primacy {
      * Gives the key back, and says in the same step where this city stopped and, when that was proved, that it is fenced under the epoch:
      * what was seen since, such as members on their way back, doesn't undo the proof.
      */
-    public boolean release(EstateRuntime estate, long epoch, boolean fenced) {
+    public boolean release(EstateState estate, long epoch, boolean fenced) {
         Optional<Sessions.Proof> session = session(estate);
         QuorumReading seen = estate.reading();
         Optional<EpochRecord> record = seen.epoch().filter(e -> e.epoch() == epoch);
@@ -135,7 +135,7 @@ public class Primacy {
         }
         EstateKey key = estate.key();
         Heartbeat heartbeat = estate.report(estate.clock().now());
-        Lsn end = estate.evidence().furthest().map(Member.Running::position).orElse(Lsn.ZERO);
+        Lsn end = estate.observation().furthest().map(Member.Running::position).orElse(Lsn.ZERO);
         EpochRecord stopped = planned(estate, record.get())
                 ? record.get().handedAt(end)
                 : record.get().stoppedAt(end);
@@ -162,12 +162,12 @@ public class Primacy {
      * The decision was made from the end that was known. An extension that was on its way may have come in since, and a member renewed by it: what
      * was seen before its end proves nothing.
      */
-    private boolean provenFenced(EstateRuntime estate) {
+    private boolean provenFenced(EstateState estate) {
         return (estate.permitSight().isFinal() || sealed(estate))
                 && (!(estate.permit() instanceof Permit.Primary last)
                         || Fence.closed(
                                 last,
-                                estate.evidence(),
+                                estate.observation(),
                                 estate.clock().now(),
                                 estate.estate().timing()));
     }
@@ -176,7 +176,7 @@ public class Primacy {
      * Where the API server refuses the permit, primacy must not stay here for ever. Who extends a permit does so before its end, by less than a lease: what
      * was on its way then has itself ended a lease later.
      */
-    private boolean sealed(EstateRuntime estate) {
+    private boolean sealed(EstateState estate) {
         Permits.Stored stored = PermitRequest.timed(estate, () -> permits.read(estate.key()));
         try {
             return PermitRequest.timed(estate, () -> permits.seal(estate, stored));
@@ -192,13 +192,13 @@ public class Primacy {
     }
 
     /** A planned move has come to its end here: no member has an acknowledged write that its successor can't know of. */
-    private static boolean planned(EstateRuntime estate, EpochRecord record) {
+    private static boolean planned(EstateState estate, EpochRecord record) {
         return estate.permit() instanceof Permit.Standby
                 && estate.snapshot(estate.clock().now()).tellsEnough(record);
     }
 
     /** The one member that may be primary here under an epoch; empty where any may. */
-    static Optional<String> leader(EstateRuntime estate, long epoch) {
+    static Optional<String> leader(EstateState estate, long epoch) {
         return estate.reading()
                 .epoch()
                 .filter(e -> e.epoch() == epoch)
@@ -206,17 +206,17 @@ public class Primacy {
     }
 
     /** Writes down who has an epoch's commits, or that its holder is suspected: over the record that this was decided from, so that a holder which renews comes first. */
-    public boolean receipts(EstateRuntime estate, QuorumReading seen, long epoch, SyncStandbySet syncStandbys) {
+    public boolean recordSyncStandbys(EstateState estate, QuorumReading seen, long epoch, SyncStandbySet syncStandbys) {
         return rewrite(estate, seen, epoch, record -> record.received(syncStandbys));
     }
 
     /** Tells the other cities of a human's confirmation, which only this city's policy may have. */
-    public boolean recordStopped(EstateRuntime estate, QuorumReading seen, long epoch) {
+    public boolean recordStopped(EstateState estate, QuorumReading seen, long epoch) {
         return rewrite(
                 estate, seen, epoch, record -> record.with(record.conditions().stopped()));
     }
 
-    private boolean rewrite(EstateRuntime estate, QuorumReading seen, long epoch, UnaryOperator<EpochRecord> change) {
+    private boolean rewrite(EstateState estate, QuorumReading seen, long epoch, UnaryOperator<EpochRecord> change) {
         EstateKey key = estate.key();
         return seen.epoch()
                 .filter(e -> e.epoch() == epoch)
@@ -228,7 +228,7 @@ public class Primacy {
     }
 
     /** Says now what else is said with the next renewal. */
-    public boolean tell(EstateRuntime estate) {
+    public boolean sendHeartbeat(EstateState estate) {
         return session(estate)
                 .filter(session -> etcd.applied(
                         Txn.always(QuorumWrites.beacon(
@@ -238,7 +238,7 @@ public class Primacy {
     }
 
     /** Writes down that a planned move is under way, or over; nothing is done in Patroni before this is acknowledged. */
-    public boolean hand(EstateRuntime estate, long epoch, Optional<EpochRecord.Handover> move) {
+    public boolean recordSwitchover(EstateState estate, long epoch, Optional<EpochRecord.Handover> move) {
         QuorumReading seen = estate.reading();
         Optional<EpochRecord> record = seen.epoch().filter(e -> e.epoch() == epoch);
         if (record.isEmpty()) {
@@ -258,7 +258,7 @@ public class Primacy {
      * survivors count the permit's end from the first sight of that write, so it must lie between the keep-alive and the permit. In the same
      * step it takes back what this city said of its fence: whoever goes by that finds the record changed.
      */
-    private boolean confirmed(EstateRuntime estate, long epoch, Sessions.Proof session) {
+    private boolean confirmed(EstateState estate, long epoch, Sessions.Proof session) {
         EstateKey key = estate.key();
         QuorumReading seen = estate.reading();
         Optional<EpochRecord> record = seen.epoch().filter(e -> e.epoch() == epoch);
@@ -274,7 +274,7 @@ public class Primacy {
         return etcd.applied(txn, estate.patience());
     }
 
-    private Optional<Sessions.Proof> session(EstateRuntime estate) {
+    private Optional<Sessions.Proof> session(EstateState estate) {
         return sessions.current(estate.estate().timing().lease());
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What an operator that was just started knows of the quorum that its city went by. */
-class QuorumSightTest {
+class QuorumCacheTest {
     private static final Duration QUIET = Duration.ofSeconds(20);
     private static final Optional<String> FIRST = Optional.of("first");
     private static final Optional<String> RESTORED = Optional.of("restored");
@@ -37,7 +37,7 @@ class QuorumSightTest {
         }
     };
 
-    private final QuorumSight sight = new QuorumSight(clock);
+    private final QuorumCache sight = new QuorumCache(clock);
 
     @Test
     void aQuorumThatWasRestoredWhileNobodyRanIsOutwaitedBeforeTheStatusKnowsIt() {

@@ -7,7 +7,7 @@ import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.GivenEstates;
 import dev.siaga.fence.AdmissionManifest;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Permits of six seconds that are renewed every two. */
-class PrimacyKeeperTest {
+class PermitRenewerTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
     private Lease inTheApi;
@@ -75,18 +75,18 @@ class PrimacyKeeperTest {
                     ? InvocationHandler.invokeDefault(proxy, method, arguments)
                     : new QuorumAnswer.Answered<>(new TxnResult(!readingIsOld, List.of()), GivenEstate.revision(1)));
 
-    private final EstateRuntime jakarta = GivenEstate.at(clock);
-    private final PrimacyKeeper one = keeper();
+    private final EstateState jakarta = GivenEstate.at(clock);
+    private final PermitRenewer one = keeper();
 
-    private PrimacyKeeper keeper() {
+    private PermitRenewer keeper() {
         QuorumReader reader = new QuorumReader(null, quorum, clock, null) {
             @Override
-            public void catchUp(EstateRuntime estate) {
+            public void catchUp(EstateState estate) {
                 looks++;
                 readingIsOld = false;
             }
         };
-        return new PrimacyKeeper(quorum, null, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
+        return new PermitRenewer(quorum, null, permits, reader, new RenewalMetrics(new SimpleMeterRegistry()));
     }
 
     @BeforeEach
@@ -95,7 +95,7 @@ class PrimacyKeeperTest {
         write(new Permit.Primary(1, clock.now().plusSeconds(6)));
     }
 
-    private void serves(EstateRuntime estate) {
+    private void serves(EstateState estate) {
         GivenEstate.hears(
                 estate,
                 Map.of(
@@ -143,7 +143,7 @@ class PrimacyKeeperTest {
         assertEquals(Optional.empty(), new Takeover(GivenEstates.only(jakarta), permits).awaited());
     }
 
-    private void renewed(PrimacyKeeper keeper, EstateRuntime estate, long later) {
+    private void renewed(PermitRenewer keeper, EstateState estate, long later) {
         clock.passes(Duration.ofMillis(later));
         estate.observed(new Observation.Observed(clock.now(), List.of(), Optional.empty(), Duration.ZERO));
         keeper.renew(estate, new Sessions.Proof(7, clock.now(), clock.nanoTime()));
@@ -188,9 +188,9 @@ class PrimacyKeeperTest {
         };
         var bound = new Guard(null, null, (AdmissionManifest) null) {
             @Override
-            public void ensureIfDue(EstateRuntime estate) {}
+            public void ensureIfDue(EstateState estate) {}
         };
-        assertTrue(new Primacy(quorum, sessions, permits, bound).permit(jakarta, 1));
+        assertTrue(new EpochTransactions(quorum, sessions, permits, bound).writePermit(jakarta, 1));
         readingIsOld = true;
 
         renewed(one, jakarta, 500);
@@ -223,8 +223,8 @@ class PrimacyKeeperTest {
 
     @Test
     void of_two_replicas_one_extends_and_the_other_takes_over_when_it_stops() {
-        EstateRuntime seenByOther = GivenEstate.at(clock);
-        PrimacyKeeper other = keeper();
+        EstateState seenByOther = GivenEstate.at(clock);
+        PermitRenewer other = keeper();
         serves(seenByOther);
         renewed(one, jakarta, 2000);
         renewed(other, seenByOther, 500);

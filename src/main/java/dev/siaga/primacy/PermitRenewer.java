@@ -4,7 +4,7 @@ import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
-import dev.siaga.estate.EstateRuntime;
+import dev.siaga.estate.EstateState;
 import dev.siaga.fence.Permits;
 import dev.siaga.primacy.HoldingProof.Outcome;
 import dev.siaga.quorum.QuorumReader;
@@ -29,8 +29,8 @@ import org.jboss.logging.Logger;
  * to another; it is written over one that still says primary under the same epoch and has not ended, so that a step-down stands.
  */
 @Singleton
-public class PrimacyKeeper {
-    private static final Logger LOG = Logger.getLogger(PrimacyKeeper.class);
+public class PermitRenewer {
+    private static final Logger LOG = Logger.getLogger(PermitRenewer.class);
 
     private final Renewals ofHolders;
     private final Renewals ofOthers;
@@ -41,9 +41,9 @@ public class PrimacyKeeper {
 
     private final HoldingProof proof = new HoldingProof(this::send);
     /** The permits that this replica wrote last. */
-    private final Map<EstateRuntime, Permits.Stored> written = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<EstateState, Permits.Stored> written = Collections.synchronizedMap(new WeakHashMap<>());
 
-    PrimacyKeeper(Etcd etcd, Sessions sessions, Permits permits, QuorumReader reader, RenewalMetrics metrics) {
+    PermitRenewer(Etcd etcd, Sessions sessions, Permits permits, QuorumReader reader, RenewalMetrics metrics) {
         this.ofHolders = new Renewals(etcd);
         this.ofOthers = new Renewals(etcd);
         this.sessions = sessions;
@@ -53,19 +53,19 @@ public class PrimacyKeeper {
     }
 
     /** Reads the permit once, also where no session proves anything: nothing is decided before. */
-    void learn(EstateRuntime estate) {
+    void learn(EstateState estate) {
         if (!estate.permitSight().known()) {
             estate.permitLearned(permits.read(estate.key()).permit());
         }
     }
 
-    void renew(EstateRuntime estate, Sessions.Proof session) {
+    void renew(EstateState estate, Sessions.Proof session) {
         Timing timing = estate.estate().timing();
-        estate.looks().renewing();
+        estate.members().renewing();
         Optional<Permits.Stored> own =
                 Optional.ofNullable(written.get(estate)).filter(last -> stands(estate, last.permit()));
         Permits.Stored stored = own.orElseGet(() -> read(estate));
-        if (estate.stopped() || !estate.looks().lookedWithin(timing.permit())) {
+        if (estate.stopped() || !estate.members().polledWithin(timing.permit())) {
             return;
         }
         if (held(estate).isEmpty()) {
@@ -81,7 +81,7 @@ public class PrimacyKeeper {
         }
     }
 
-    private Permits.Stored read(EstateRuntime estate) {
+    private Permits.Stored read(EstateState estate) {
         written.remove(estate);
         Permits.Stored stored = PermitRequest.timed(estate, () -> permits.read(estate.key()));
         estate.permitSeen(stored.permit());
@@ -90,7 +90,7 @@ public class PrimacyKeeper {
     }
 
     /** What this replica wrote needs no second look while it goes by it: whoever has written since is noticed by the next write. */
-    private static boolean stands(EstateRuntime estate, Permit last) {
+    private static boolean stands(EstateState estate, Permit last) {
         return last.equals(estate.permit())
                 && last instanceof Permit.Primary held
                 && !held.endedAt(estate.clock().now())
@@ -101,7 +101,7 @@ public class PrimacyKeeper {
      * A permit that was just written is worth no second try: on a busy operator that takes seconds, and the estate would
      * miss the next round, which it needs. A new replica goes on all the same, to show that it can.
      */
-    private boolean proveHolding(EstateRuntime estate, Permit stored, Sessions.Proof session, Timing timing) {
+    private boolean proveHolding(EstateState estate, Permit stored, Sessions.Proof session, Timing timing) {
         Outcome outcome = proof.attempt(estate, session, timing);
         if (outcome == Outcome.PROVEN) {
             return true;
@@ -136,7 +136,7 @@ public class PrimacyKeeper {
      * After a change to a shorter lease, the permit would outlast the new session. Answers whether it ends within the
      * new length by now.
      */
-    private boolean shorten(EstateRuntime estate, Timing timing) {
+    private boolean shorten(EstateState estate, Timing timing) {
         Permits.Stored stored = read(estate);
         Instant latest = estate.clock().now().plus(timing.permit());
         if (!(stored.permit() instanceof Permit.Primary held) || !held.until().isAfter(latest)) {
@@ -151,15 +151,15 @@ public class PrimacyKeeper {
         return done;
     }
 
-    private static Optional<EpochRecord> held(EstateRuntime estate) {
+    private static Optional<EpochRecord> held(EstateState estate) {
         return estate.reading().heldBy(estate.self());
     }
 
-    private Renewals lane(EstateRuntime estate) {
+    private Renewals lane(EstateState estate) {
         return held(estate).isPresent() ? ofHolders : ofOthers;
     }
 
-    private void publish(EstateRuntime estate, Sessions.Proof session) {
+    private void publish(EstateState estate, Sessions.Proof session) {
         send(
                 estate,
                 Txn.always(
@@ -167,20 +167,20 @@ public class PrimacyKeeper {
     }
 
     /** Every city writes at each renewal: so each knows at once when the quorum takes no writes. */
-    private QuorumAnswer<TxnResult> send(EstateRuntime estate, Txn txn) {
+    private QuorumAnswer<TxnResult> send(EstateState estate, Txn txn) {
         QuorumAnswer<TxnResult> answer = lane(estate).write(txn, estate.patience());
-        estate.sight().wrote(answer, estate.estate().timing());
+        estate.quorum().wrote(answer, estate.estate().timing());
 
         return answer;
     }
 
     /** Without a session nothing can be written either: whoever has none may be refused one. */
-    void unproven(EstateRuntime estate, QuorumAnswer.Unavailable<?> why) {
-        estate.sight().wrote(why, estate.estate().timing());
+    void unproven(EstateState estate, QuorumAnswer.Unavailable<?> why) {
+        estate.quorum().wrote(why, estate.estate().timing());
     }
 
     /** Whether that planned move goes on: the record that was just written anew says so. */
-    private static boolean handsOver(EstateRuntime estate, Instant move) {
+    private static boolean handsOver(EstateState estate, Instant move) {
         return estate.reading()
                 .epoch()
                 .flatMap(EpochRecord::handover)
@@ -189,7 +189,7 @@ public class PrimacyKeeper {
     }
 
     /** False when another replica wrote in between.  */
-    private boolean extend(EstateRuntime estate, Permits.Stored stored, Sessions.Proof session, Timing timing) {
+    private boolean extend(EstateState estate, Permits.Stored stored, Sessions.Proof session, Timing timing) {
         return extension(estate, stored.permit(), session, timing)
                 .map(next -> write(estate, stored, next, session, timing))
                 .orElse(true);
@@ -197,7 +197,7 @@ public class PrimacyKeeper {
 
     /** Empty when the permit stays as it is. */
     private static Optional<Permit.Primary> extension(
-            EstateRuntime estate, Permit stored, Sessions.Proof session, Timing timing) {
+            EstateState estate, Permit stored, Sessions.Proof session, Timing timing) {
         Instant until = session.sentAt().plus(timing.permit());
         if (!(stored instanceof Permit.Primary held)
                 || held.endedAt(estate.clock().now())
@@ -212,7 +212,7 @@ public class PrimacyKeeper {
                 held.epoch(),
                 until,
                 false,
-                Primacy.leader(estate, held.epoch()),
+                EpochTransactions.leader(estate, held.epoch()),
                 held.handing().filter(move -> handsOver(estate, move)));
         boolean same =
                 new Permit.Primary(held.epoch(), until, held.closed(), held.member(), held.handing()).equals(next);
@@ -220,7 +220,7 @@ public class PrimacyKeeper {
     }
 
     private boolean write(
-            EstateRuntime estate, Permits.Stored stored, Permit.Primary next, Sessions.Proof session, Timing timing) {
+            EstateState estate, Permits.Stored stored, Permit.Primary next, Sessions.Proof session, Timing timing) {
         Optional<Permits.Stored> now = PermitRequest.timed(
                 estate, () -> permits.replaced(estate.key(), estate.self().name(), stored, next, timing.permit()));
         if (now.isEmpty()) {

@@ -24,29 +24,29 @@ import java.util.function.Consumer;
  * What this replica knows of one estate right now. Each field has one writer (observer, quorum reader, keeper, registry, reconciler);
  * readers take a {@link Snapshot} or a {@link Heartbeat}, which shows all of one look and nothing of the next. Nothing here outlives the process but the highest epoch and the quorum's ID, which the policy's status keeps.
  */
-public final class EstateRuntime {
+public final class EstateState {
     private final EstateKey key;
     private final City self;
     private final OperatorClock clock;
     private volatile EstateMapping.Mapped.Usable manifests;
     private final PermitSight permit;
-    private final CityAffairs affairs = new CityAffairs();
+    private final CityHealth affairs = new CityHealth();
     private final HighestEpoch highest = new HighestEpoch();
     private final ReadinessSight readiness = new ReadinessSight();
     private volatile boolean stopped;
     private final PositionHistory positions;
     private final PolledPositions polled = new PolledPositions();
     private final TimelineSight timeline;
-    private final CitySight seen;
-    private final QuorumSight sight;
+    private final MemberTracker seen;
+    private final QuorumCache sight;
     private final GuardSight guard;
     private final LastReign lastReign = new LastReign();
     private final Downtime downtime;
-    private final WaySight ways = new WaySight();
-    private final StreamSight streams;
+    private final PeerLatency ways = new PeerLatency();
+    private final ReplicationTracker streams;
     private final EstateMemory memory = new EstateMemory();
 
-    public EstateRuntime(EstateKey key, City self, EstateMapping.Mapped.Usable manifests, OperatorClock clock) {
+    public EstateState(EstateKey key, City self, EstateMapping.Mapped.Usable manifests, OperatorClock clock) {
         this.key = key;
         this.self = self;
         this.manifests = manifests;
@@ -54,11 +54,11 @@ public final class EstateRuntime {
         this.permit = new PermitSight(clock);
         this.positions = new PositionHistory(clock::nanoTime);
         this.timeline = new TimelineSight(clock::nanoTime);
-        this.seen = new CitySight(clock);
-        this.sight = new QuorumSight(clock);
+        this.seen = new MemberTracker(clock);
+        this.sight = new QuorumCache(clock);
         this.guard = new GuardSight(clock);
         this.downtime = new Downtime(clock::nanoTime);
-        this.streams = new StreamSight(clock);
+        this.streams = new ReplicationTracker(clock);
     }
 
     public OperatorClock clock() {
@@ -92,7 +92,7 @@ public final class EstateRuntime {
         return manifests.traffic();
     }
 
-    public Observation evidence() {
+    public Observation observation() {
         return seen.evidence();
     }
 
@@ -100,7 +100,7 @@ public final class EstateRuntime {
         return sight.reading();
     }
 
-    public QuorumSight sight() {
+    public QuorumCache quorum() {
         return sight;
     }
 
@@ -130,7 +130,7 @@ public final class EstateRuntime {
     }
 
     /** When this city was looked at, and since when it looks as it does. */
-    public CitySight looks() {
+    public MemberTracker members() {
         return seen;
     }
 
@@ -165,16 +165,18 @@ public final class EstateRuntime {
         return downtime.soFar();
     }
 
-    public CityAffairs affairs() {
+    public CityHealth health() {
         return affairs;
     }
 
     public CityFindings findings() {
-        return affairs.findings().streams(evidence().streaming(), ways.seen()).paused(estate().paused());
+        return affairs.findings()
+                .streams(observation().streaming(), ways.seen())
+                .paused(estate().paused());
     }
 
     /** The ways to the other cities. */
-    public WaySight ways() {
+    public PeerLatency peers() {
         return ways;
     }
 
@@ -235,7 +237,7 @@ public final class EstateRuntime {
             for (Heartbeat b : said.beacons().values()) {
                 b.highestHolder().ifPresent(holder -> remember(b.highestEpoch(), Optional.of(holder)));
             }
-            sight.heard(estate().cities(), estate().timing().quiet(evidence()));
+            sight.heard(estate().cities(), estate().timing().quiet(observation()));
         }
     }
 
@@ -251,7 +253,7 @@ public final class EstateRuntime {
         return local().bar(self)
                 .or(() -> local().cloudNativePg()
                         ? affairs.engineFault()
-                        : affairs.unsound(evidence().settings(), estate().timing()))
+                        : affairs.unsound(observation().settings(), estate().timing()))
                 .or(affairs::locked)
                 .or(() -> permit() instanceof Permit.Absent ? Optional.empty() : guard.fault());
     }
@@ -263,7 +265,7 @@ public final class EstateRuntime {
      *     answer may not have read a change of the configuration
      */
     public Optional<String> fenceFault(Optional<String> recorded) {
-        Observation seen = evidence();
+        Observation seen = observation();
         Optional<String> ofGuard = permit() instanceof Permit.Absent ? Optional.empty() : guard.fault();
         boolean checked = !FenceCheck.unchecked(ofGuard);
         boolean complete = checked
@@ -303,24 +305,24 @@ public final class EstateRuntime {
     public synchronized Heartbeat report(Instant now) {
         HighestEpoch.Known known = highest.known();
         Heartbeat heartbeat = HeartbeatFactory.of(
-                        self, estate().timing(), provablePermit(now), evidence(), now, known.epoch(), unsound())
+                        self, estate().timing(), provablePermit(now), observation(), now, known.epoch(), unsound())
                 .standing(affairs.standing()
                         .failedAsPrimary(
                                 lastReign.balked(this, now) || seen.starts().hasOlderData())
                         .primaryUnreachable(primaryUnreachable())
-                        .unsteady(HeartbeatFactory.unsteady(evidence(), local().slot())))
+                        .unsteady(HeartbeatFactory.unsteady(observation(), local().slot())))
                 .highestHolder(known.holder());
         return heartbeat.receiving(
-                evidence().leader(ledBefore()),
+                observation().leader(ledBefore()),
                 estate().commits().synchronous()
-                        ? HeartbeatFactory.says(snapshot(now), heartbeat, streams.said(reading(), self, evidence()))
+                        ? HeartbeatFactory.says(snapshot(now), heartbeat, streams.said(reading(), self, observation()))
                         : Optional.empty());
     }
 
     /** Only where commits wait is the primary's address probed often enough to tell. */
     private boolean primaryUnreachable() {
         return estate().commits().synchronous()
-                && !evidence().streaming().orElse(false)
+                && !observation().streaming().orElse(false)
                 && reading()
                         .holder()
                         .filter(h -> ways.lostFor(h.city()).compareTo(Streams.LATELY) >= 0)
@@ -328,7 +330,7 @@ public final class EstateRuntime {
     }
 
     /** What is known of the streams from and to this city. */
-    public StreamSight streams() {
+    public ReplicationTracker replication() {
         return streams;
     }
 
@@ -353,8 +355,8 @@ public final class EstateRuntime {
                 known.holder(),
                 lastReign.primary(permit()),
                 local().slot(),
-                streams.streams(evidence(), sight.holderLost(ways)),
-                seen.starts().starts(evidence()),
+                streams.streams(observation(), sight.holderLost(ways)),
+                seen.starts().starts(observation()),
                 affairs.storage().known(),
                 sight.silence(estate().others(self)));
     }

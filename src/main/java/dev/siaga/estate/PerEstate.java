@@ -7,15 +7,15 @@ import java.util.function.Function;
  *
  * @param <T> what is remembered
  */
-public final class Remembered<T> {
-    private final Function<EstateRuntime, T> first;
+public final class PerEstate<T> {
+    private final Function<EstateState, T> first;
 
     /** @param first makes an estate's value. If two threads do so at once, both get the same one */
-    public Remembered(Function<EstateRuntime, T> first) {
+    public PerEstate(Function<EstateState, T> first) {
         this.first = first;
     }
 
-    public T of(EstateRuntime estate) {
+    public T of(EstateState estate) {
         return estate.memory().value(this, () -> first.apply(estate));
     }
 }

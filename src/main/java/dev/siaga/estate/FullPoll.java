@@ -11,8 +11,8 @@ import java.util.List;
  * @param pods of the members, as they were shown then
  * @param configured Patroni's configuration, without what was measured beside it
  */
-public record CloseLook(long began, List<Pod> pods, Observation.Settings configured) {
-    public CloseLook showing(List<Pod> now) {
-        return new CloseLook(began, now, configured);
+public record FullPoll(long began, List<Pod> pods, Observation.Settings configured) {
+    public FullPoll showing(List<Pod> now) {
+        return new FullPoll(began, now, configured);
     }
 }

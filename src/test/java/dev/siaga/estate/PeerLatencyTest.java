@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class WaySightTest {
+class PeerLatencyTest {
     /** The clock that only counts may begin anywhere. */
     private static final long START = Math.subtractExact(Long.MAX_VALUE, 10);
 
-    private final WaySight ways = new WaySight();
+    private final PeerLatency ways = new PeerLatency();
 
     @Test
     void a_city_that_answered_is_lost_when_a_question_of_since_then_was_not_answered() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class EstateRuntimeTest {
+class EstateStateTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
     private long seconds;
@@ -46,7 +46,7 @@ class EstateRuntimeTest {
 
     @Test
     void aCityCallsItselfFencedOnlyOnceNoExtensionOfItsPermitCanBeOnItsWay() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         Permit.Primary ended = new Permit.Primary(4, NOON.minusSeconds(3600));
         jakarta.permitSeen(ended);
         assertEquals(0, jakarta.report(clock.now()).fencedEpoch());
@@ -58,7 +58,7 @@ class EstateRuntimeTest {
 
     @Test
     void anExtensionThatCameInAllTheSameTakesTheProofBack() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         Permit.Primary ended = new Permit.Primary(4, NOON.minusSeconds(3600));
         jakarta.permitSealed(ended, ended);
 
@@ -69,7 +69,7 @@ class EstateRuntimeTest {
 
     @Test
     void aHolderThatNeverReadItsEpochKnowsItByItsPermit() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
 
         jakarta.permitSeen(new Permit.Primary(4, NOON));
 
@@ -79,7 +79,7 @@ class EstateRuntimeTest {
 
     @Test
     void aHolderThatNeverReadItsEpochIsToldByAnotherCity() {
-        EstateRuntime jakarta = GivenEstate.heard(Map.of(
+        EstateState jakarta = GivenEstate.heard(Map.of(
                 "cities/bandung",
                 GivenEstate.beacon(GivenEstate.BANDUNG, "STANDBY", 100)
                         .replace("\"highestEpoch\":1", "\"highestEpoch\":3,\"highestHolder\":\"jakarta\"")));
@@ -92,7 +92,7 @@ class EstateRuntimeTest {
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource({"first,50", "restored,900"})
     void aQuorumThatWasRebuiltIsNotTrustedBeforeEveryCityHasSpokenLongAfter(String cluster, long revision) {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         QuorumReading all =
                 GivenEstate.reading(documents(GivenEstate.JAKARTA, GivenEstate.BANDUNG, GivenEstate.SURABAYA));
         QuorumReading two = GivenEstate.reading(documents(GivenEstate.JAKARTA, GivenEstate.BANDUNG));
@@ -119,7 +119,7 @@ class EstateRuntimeTest {
 
     @Test
     void whatWasReadIsCurrentOnceEveryCityHasSpokenSinceThisOneIsInTouch() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         Map<String, String> documents = documents(GivenEstate.JAKARTA, GivenEstate.BANDUNG);
         jakarta.quorumSaid(clock.nanoTime(), GivenEstate.revision(7), GivenEstate.reading(documents));
         assertEquals(Quorum.View.CATCHING_UP, quorum(jakarta).view());
@@ -136,7 +136,7 @@ class EstateRuntimeTest {
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"\"setBack\":true", "\"lookedAt\":8"})
     void whoWasAwayIsToldThatTheQuorumWasSetBackAndRemembersIt(String sight) {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         Map<String, String> all = documents(GivenEstate.JAKARTA, GivenEstate.BANDUNG, GivenEstate.SURABAYA);
         QuorumReading nothing = GivenEstate.reading(all, 9);
         bandungSays(all, sight);
@@ -146,7 +146,7 @@ class EstateRuntimeTest {
         seconds += 1;
         jakarta.quorumSaid(clock.nanoTime(), new Revision("first", 9), nothing);
         assertEquals(Quorum.View.SET_BACK, quorum(jakarta).view());
-        assertTrue(jakarta.sight().reported().setBack());
+        assertTrue(jakarta.quorum().reported().setBack());
 
         seconds += 60;
         jakarta.quorumSaid(clock.nanoTime(), new Revision("first", 10), nothing);
@@ -156,7 +156,7 @@ class EstateRuntimeTest {
     /** Its city was alone when it came in touch, and nobody had to speak before it counted as up to date. */
     @Test
     void whoeverComesLaterIsHeardAllTheSame() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         Map<String, String> all = documents(GivenEstate.JAKARTA);
         jakarta.quorumSaid(clock.nanoTime(), new Revision("first", 7), GivenEstate.reading(all));
         jakarta.quorumSaid(clock.nanoTime(), new Revision("first", 9), GivenEstate.reading(all, 9));
@@ -172,7 +172,7 @@ class EstateRuntimeTest {
     /** Else two cities would remind each other for good. */
     @Test
     void whatWasOutwaitedOnceIsNotWaitedForAgain() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         Map<String, String> all = documents(GivenEstate.JAKARTA, GivenEstate.BANDUNG, GivenEstate.SURABAYA);
         jakarta.quorumSaid(clock.nanoTime(), new Revision("first", 70), GivenEstate.reading(all));
         bandungSays(all, "\"setBack\":true");
@@ -189,7 +189,7 @@ class EstateRuntimeTest {
     /** Somebody deleted it: it allows nothing any more, and still tells whose log the data is. */
     @Test
     void aPermitThatWasDeletedIsRemembered() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Standby(4));
 
         jakarta.permitSeen(new Permit.Absent());
@@ -203,7 +203,7 @@ class EstateRuntimeTest {
     /** The quorum was empty, and everybody knew that before the epoch was won. */
     @Test
     void whatWasSaidBeforeTheEpochBeganTellsNothingOfIt() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         Map<String, String> all = documents(GivenEstate.JAKARTA, GivenEstate.BANDUNG);
         bandungSays(all, "\"lookedAt\":70");
 
@@ -213,7 +213,7 @@ class EstateRuntimeTest {
 
     @Test
     void ofAnEmptyQuorumEverybodyKnowsThatItLostData() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.quorumSaid(
                 clock.nanoTime(),
                 GivenEstate.revision(70),
@@ -228,7 +228,7 @@ class EstateRuntimeTest {
         documents.compute("cities/bandung", (_, beacon) -> beacon.replaceFirst("\\{", "{" + field + ","));
     }
 
-    private static Quorum.Reachable quorum(EstateRuntime estate) {
+    private static Quorum.Reachable quorum(EstateState estate) {
         return (Quorum.Reachable) estate.snapshot(estate.clock().now()).quorum();
     }
 
@@ -243,7 +243,7 @@ class EstateRuntimeTest {
 
     @Test
     void nothingIsMadeOfWhatIsSeenBeforeThePermitWasRead() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.observed(
                 new Observation.Observed(NOON, List.of(new Member.Empty("a")), Optional.empty(), Duration.ZERO));
         assertEquals(
@@ -259,7 +259,7 @@ class EstateRuntimeTest {
 
     @Test
     void anOperatorThatSleptLooksAgainBeforeItDecides() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitLearned(new Permit.Absent());
         var seen = new Observation.Observed(NOON, List.of(new Member.Empty("a")), Optional.empty(), Duration.ZERO);
         jakarta.observed(seen);
@@ -276,7 +276,7 @@ class EstateRuntimeTest {
 
     @Test
     void whatIsLearnedLateReplacesNothing() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON));
 
         jakarta.permitLearned(new Permit.Standby(3));
@@ -286,19 +286,19 @@ class EstateRuntimeTest {
 
     @Test
     void aStandbyConfigurationCountsFromTheFirstOfTheLooksThatShowIt() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.observed(look(true));
         seconds = 5;
         jakarta.observed(look(true));
-        assertEquals(Duration.ofSeconds(5), jakarta.looks().standingByFor());
+        assertEquals(Duration.ofSeconds(5), jakarta.members().standingByFor());
 
         jakarta.observed(look(false));
-        assertEquals(Duration.ZERO, jakarta.looks().standingByFor());
+        assertEquals(Duration.ZERO, jakarta.members().standingByFor());
     }
 
     @Test
     void aCityThatNeverBecamePrimaryInItsEpochSaysSoUntilItsPermitIsAnother() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON));
         jakarta.observed(look(false));
         jakarta.lastReign().gaveUp(4);
@@ -310,7 +310,7 @@ class EstateRuntimeTest {
 
     @Test
     void thatEveryMemberIsReadOnlyProvesNothingWhereNobodyKnowsWhoWasPrimary() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         Permit.Primary ended = new Permit.Primary(4, NOON.minusSeconds(10));
         jakarta.permitSealed(ended, ended);
         jakarta.observed(look(false, running("a", Member.Role.REPLICA)));
@@ -320,7 +320,7 @@ class EstateRuntimeTest {
 
     @Test
     void thatThePrimaryIsReadOnlyNowProvesTheFence() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON.plusSeconds(2)));
         jakarta.observed(look(false, running("a", Member.Role.PRIMARY), running("b", Member.Role.REPLICA)));
         seconds = 12;
@@ -335,18 +335,18 @@ class EstateRuntimeTest {
 
     @Test
     void aCityThatHeldPrimacyLastIsWithoutAPrimaryAlsoWhenItsPermitHasEndedAndBeginsToCountAnewWithANewEpoch() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON));
         seconds = 70;
-        assertEquals(Duration.ofSeconds(70), jakarta.looks().primaryMissing(false));
+        assertEquals(Duration.ofSeconds(70), jakarta.members().primaryMissing(false));
 
         jakarta.permitSeen(new Permit.Primary(5, NOON.plusSeconds(76)));
-        assertEquals(Duration.ZERO, jakarta.looks().primaryMissing(false));
+        assertEquals(Duration.ZERO, jakarta.members().primaryMissing(false));
     }
 
     @Test
     void aLookFromBeforeTheNewEpochSaysNothingOfHowLongThePrimaryHasBeenMissingUnderIt() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON));
         jakarta.observed(new Observation.Observed(
                 NOON, List.of(new Member.Gone("a")), Optional.empty(), Duration.ofSeconds(70)));
@@ -375,7 +375,7 @@ class EstateRuntimeTest {
 
     @Test
     void aPrimaryThatDiedHasNotBalked() {
-        EstateRuntime jakarta = GivenEstate.at(clock);
+        EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON));
         jakarta.observed(look(false, running("a", Member.Role.PRIMARY)));
         jakarta.observed(look(false));

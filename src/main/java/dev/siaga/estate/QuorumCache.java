@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** What the quorum said of one estate at the last look, and for how long this replica has seen what it sees, on its own clock. */
-public final class QuorumSight {
+public final class QuorumCache {
     /** A quorum that has lost its leader answers again within this time. */
     static final Duration ELECTION = Duration.ofSeconds(5);
 
@@ -55,7 +55,7 @@ public final class QuorumSight {
     /** Whether the restore of which others may still tell is one that this replica has outwaited. */
     private boolean outwaited;
 
-    QuorumSight(OperatorClock clock) {
+    QuorumCache(OperatorClock clock) {
         this.clock = clock;
         this.arrivals = new PositionArrivals(clock::nanoTime);
         this.writes = new WriteSight(clock);
@@ -284,7 +284,7 @@ public final class QuorumSight {
     }
 
     /** For how long the primary's city hasn't been heard of, if its database was reached once, and hasn't been since. */
-    Optional<Duration> holderLost(WaySight ways) {
+    Optional<Duration> holderLost(PeerLatency ways) {
         Duration silent = holderSilentFor();
         long since = clock.nanoTime() - silent.toNanos();
         return reading().primary().filter(city -> ways.lost(city, since)).map(_ -> silent);

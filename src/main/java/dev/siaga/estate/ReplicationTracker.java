@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What this replica knows of the streams from and to its city, beyond the last look. */
-public final class StreamSight {
+public final class ReplicationTracker {
     /**
      * What Patroni reads at the beginning of a loop is in effect at its end, and the renewal of the lock lies in between. Of the loops that were seen to renew since a change,
      * the first may have read before it; when a third renews, the second has ended.
@@ -48,7 +48,7 @@ public final class StreamSight {
     private Instant namesReadAt = Instant.MAX;
     private Optional<Deaf> deaf = Optional.empty();
 
-    StreamSight(OperatorClock clock) {
+    ReplicationTracker(OperatorClock clock) {
         this.clock = clock;
         this.detours = new DetourSight(clock);
         this.stalls = new StallSight(clock);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * What became of this replica's questions to the other cities' streaming addresses: whether a city is still there,
  * and how long the way to it and back takes. Times are those of {@link dev.siaga.operator.OperatorClock#nanoTime()}.
  */
-public final class WaySight {
+public final class PeerLatency {
     /** So many that one slow answer, or two, don't count. */
     private static final int LAST = 5;
 

@@ -10,9 +10,9 @@ import dev.siaga.rules.failover.model.Reason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class CitySightTest {
+class MemberTrackerTest {
     private final TurnedClock clock = new TurnedClock();
-    private final CitySight sight = new CitySight(clock);
+    private final MemberTracker sight = new MemberTracker(clock);
 
     @Test
     void a_look_that_ends_after_a_later_one_shows_nothing_new() {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What this replica saw of its own city's Patroni at the last look, and for how long it has seen what it sees, on its own clock. */
-public final class CitySight {
+public final class MemberTracker {
     private static final Duration LONG_AGO = Duration.ofDays(1);
     /** So long a city's leader speaks for its other members. */
     private static final Duration CLOSE_FOR = Duration.ofSeconds(15);
@@ -30,7 +30,7 @@ public final class CitySight {
     private final Absence ofPrimary;
     private volatile boolean standsBy;
     private volatile long standsBySince;
-    private volatile Optional<CloseLook> close = Optional.empty();
+    private volatile Optional<FullPoll> close = Optional.empty();
     private volatile boolean glanced;
     private volatile Duration every = Duration.ZERO;
     private volatile long renewedAt;
@@ -48,7 +48,7 @@ public final class CitySight {
     private final Haste haste;
     private final Strangers strangers = new Strangers();
 
-    CitySight(OperatorClock clock) {
+    MemberTracker(OperatorClock clock) {
         this.clock = clock;
         this.changes = new ChangeSight(clock);
         this.starts = new StartSight(clock);
@@ -79,7 +79,7 @@ public final class CitySight {
 
     /** What an operator that slept saw before may be long past, such as members that have since become primary. */
     Observation within(Duration time) {
-        return evidence instanceof Observation.Observed && !lookedWithin(time)
+        return evidence instanceof Observation.Observed && !polledWithin(time)
                 ? new Observation.Missing(
                         "the last poll is %d s old".formatted(since(lookedAt).toSeconds()))
                 : evidence();
@@ -94,7 +94,7 @@ public final class CitySight {
     }
 
     /** Whether the members have ever been asked who they are. */
-    public boolean lookedOnce() {
+    public boolean polledOnce() {
         return evidence instanceof Observation.Observed;
     }
 
@@ -117,7 +117,7 @@ public final class CitySight {
     }
 
     /** The last look at all members, if the next may go by it: it is young, and nothing was under way since it began. */
-    public Optional<CloseLook> close() {
+    public Optional<FullPoll> close() {
         return close.filter(look -> !haste.hurried()
                 && look.began() - haste.lastDecided() > 0
                 && since(look.began()).compareTo(CLOSE_FOR) < 0);
@@ -140,13 +140,13 @@ public final class CitySight {
     }
 
     /** What the last look showed, it showed of all members. Empty where the next must do so, too. */
-    public void lookedClosely(Optional<CloseLook> look) {
+    public void lookedClosely(Optional<FullPoll> look) {
         close = look;
         glanced = false;
     }
 
     /** The leader alone was asked, and goes on. */
-    public void glanced(CloseLook by) {
+    public void glanced(FullPoll by) {
         close = Optional.of(by);
         glanced = true;
     }
@@ -218,7 +218,7 @@ public final class CitySight {
      * Old evidence proves nothing: then neither the beacon nor the permit is renewed. Counted from the end of a look, for one at members that don't answer takes long, and their city has {@code databaseDownAfter} before it gives
      * primacy up.
      */
-    public boolean lookedWithin(Duration time) {
+    public boolean polledWithin(Duration time) {
         return evidence instanceof Observation.Observed && since(lookedAt).compareTo(time) < 0;
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StreamSightTest {
+class ReplicationTrackerTest {
     private static final Member LEADER = new Member.Running(
             "db-0",
             "10.0.0.1",
@@ -34,7 +34,7 @@ class StreamSightTest {
             Followers.UNKNOWN);
 
     private final TurnedClock clock = new TurnedClock();
-    private final StreamSight streams = new StreamSight(clock);
+    private final ReplicationTracker streams = new ReplicationTracker(clock);
 
     /** Three renewals of Patroni's lock later it certainly receives nothing. */
     @BeforeEach
