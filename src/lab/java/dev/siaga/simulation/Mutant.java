@@ -117,7 +117,9 @@ enum Mutant {
     /** A primary without the quorum acknowledges writes until its permit expires. */
     NO_RPO_LIMIT,
     /** A candidate may lag by the whole RPO, whatever the primary wrote after its last renewal. */
-    WHOLE_RPO_FOR_LAG;
+    WHOLE_RPO_FOR_LAG,
+    /** A change doesn't wake the control loop, which rests until its own time has come. */
+    FORGET_WAKE_UP;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);

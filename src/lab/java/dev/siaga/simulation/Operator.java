@@ -1,32 +1,37 @@
 package dev.siaga.simulation;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.engine.Order;
 import dev.siaga.estate.QuorumReading;
+import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.Shard;
+import dev.siaga.operator.WorkQueue.Priority;
+import dev.siaga.primacy.FailoverLoop;
+import dev.siaga.primacy.Outcome;
 import dev.siaga.primacy.Replica;
+import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.FailoverDecider;
+import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
-import dev.siaga.rules.failover.report.NextPrimary;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
- * One replica of a city's operator: the product's classes, driven by loops with the product's periods. The order of a reconciliation and the
- * keeper's turn are those of FailoverPolicyReconciler and PrimacyLoops, which themselves need Quarkus.
+ * One replica of a city's operator. It runs the product's control loop and tasks, and stands in for the Operator SDK: it
+ * reconciles when the loop's time has come, when the product asks for it, and when the policy changes.
  */
-final class Operator {
-    private static final long LOOK = 250 * World.MS;
-    private static final long READ = 500 * World.MS;
-    private static final long AGAIN = 500 * World.MS;
-    private static final long SOON = 150 * World.MS;
+final class Operator implements Replica.Host {
+    private static final long WATCH_DELAY = 250 * World.MS;
     private static final long HELD_UP = 4 * World.S;
-    private static final int STEPS = 4;
 
     private final SimEstate estate;
     private final SimCity city;
@@ -43,63 +48,47 @@ final class Operator {
 
     private boolean powered = true;
     private Replica replica;
+    private SimScheduler scheduler;
     private FailoverDecision last;
-    /** Of the first one of a history nothing depends on how soon it renews. */
-    private boolean looked = true;
+    /** Is given when the next reconciliation is due. */
+    private Process.Answer<Boolean> due;
 
     Operator(SimEstate estate, SimCity city, int number) {
         this.estate = estate;
         this.city = city;
         this.number = number;
         this.mutant = estate.mutant;
-        start();
+        // So that the cities don't renew in step.
+        start(estate.world.between(0, 2 * World.S));
     }
 
-    EstateState runtime() {
-        return replica.runtime();
-    }
-
-    FailoverDecision last() {
-        return last;
-    }
-
-    private void start() {
+    private void start(long delay) {
         process = new Process(estate.world, "operator-" + city.name + "-" + number);
         process.skew = skew;
         leads = false;
         last = null;
-        InlineThreads threads = new InlineThreads(estate.world);
-        PatroniPort patroni = new PatroniPort(city, threads);
-        EtcdPort etcd = new EtcdPort(estate.etcd, estate.network, process, city.index, mutant);
+        due = new Process.Answer<>();
+        scheduler = new SimScheduler(process);
         replica = new Replica(
                 city.city,
                 shard,
                 estate.policyIn(city),
-                process,
-                etcd,
-                patroni,
+                this,
+                new EtcdPort(estate.etcd, estate.network, process, city.index, mutant),
+                new PatroniPort(city, scheduler.threads()),
                 new CityApi(estate, city),
-                threads,
                 estate.parsed,
-                vanished -> city.cloudNativePg.map(_ -> ClusterPorts.engine(city, threads, vanished)));
-        if (estate.cloudNativePg()) {
-            process.every(World.S, replica::check);
-        }
-
+                vanished -> city.cloudNativePg.map(_ -> ClusterPorts.engine(city, scheduler.threads(), vanished)));
         replica.recall(
                 city.kube.statusEpoch,
                 Optional.ofNullable(city.kube.statusHolder).map(City::new),
                 mutant.recalls(Optional.ofNullable(city.kube.statusQuorum)));
-        process.every(LOOK, () -> !looked || replica.lookDue(), this::look);
-        process.every(READ, replica::read);
-        process.spawn(() -> process.repeat(LOOK, runtime().quorum()::wantsGlimpse, replica::glimpse));
-        if (estate.scenario.commits().synchronous()) {
-            process.every(LOOK, replica::measure);
-        }
-        long turn = runtime().estate().timing().renewEvery().toNanos();
-        process.every(turn, this::renew);
-        process.spawn(this::reconciling);
-        process.spawn(() -> process.repeat(World.S, () -> leads, replica::recordHistory));
+        process.spawn(() -> {
+            estate.world.running.sleep(delay);
+            replica.startTasks();
+            process.every(WATCH_DELAY, this::policyChanged, this::watchPolicy);
+            reconciling();
+        });
     }
 
     /** Ends as a crash does, and is started again. */
@@ -109,8 +98,7 @@ final class Operator {
             leads = false;
             estate.world.after(after, () -> {
                 if (powered && !process.alive()) {
-                    looked = false;
-                    start();
+                    start(0);
                 }
             });
         }
@@ -120,8 +108,7 @@ final class Operator {
         powered = on;
         process.kill();
         if (on) {
-            looked = false;
-            start();
+            start(0);
         }
     }
 
@@ -137,110 +124,161 @@ final class Operator {
         process.skew = newSkew;
     }
 
-    private void look() {
-        if (replica.lookDue()) {
-            replica.look();
-        }
-        if (!looked && replica.looked()) {
-            looked = true;
-            process.spawn(() -> process.once(this::renew));
-        }
+    private boolean policyChanged() {
+        return !replica.runtime().estate().equals(estate.policyIn(city));
     }
 
-    private void renew() {
-        if (!runtime().estate().timing().equals(estate.policyIn(city).timing())) {
-            replica.configure(estate.policyIn(city)); // every replica watches the policy
+    private void watchPolicy() {
+        if (policyChanged()) {
+            replica.configure(estate.policyIn(city));
+            due.give(true);
         }
-        replica.renew(proof -> mutant.believes(proof, process));
     }
 
     private void reconciling() {
         while (true) {
-            long again = AGAIN;
-            if (leads) {
-                try {
-                    again = reconcile();
-                } catch (io.fabric8.kubernetes.client.KubernetesClientException e) {
-                    estate.world.trace(() -> process.name + " " + e.getMessage());
-                    again = World.S;
-                }
-            }
-            estate.world.running.sleep(again);
-        }
-    }
-
-    private record Step(Snapshot seen, FailoverDecision decision, Optional<String> obstacle) {
-        boolean awaitsAnother() {
-            return NextPrimary.awaited(seen, decision);
+            var next = new Process.Answer<Boolean>();
+            due = next;
+            estate.world.after(leads ? reconcile() : WATCH_DELAY, () -> next.give(true));
+            watchRest(next);
+            estate.world.running.await(next);
+            estate.world.running.sleep(World.MS);
         }
     }
 
     private long reconcile() {
-        EstateState runtime = runtime();
-        replica.configure(estate.policyIn(city));
-        if (runtime.members().awaitsAnother()) {
-            replica.refresh();
+        FailoverLoop.Run run = replica.reconcile();
+        if (!run.steps().isEmpty()) {
+            scheduler.submit(
+                    Priority.BACKGROUND,
+                    this,
+                    "status",
+                    () -> report(run.steps().getLast()));
         }
-        Optional<Step> first = step();
-        if (first.isEmpty()) {
-            return SOON;
-        }
-        Step step = first.get();
-        boolean raced = false;
-        for (int more = 0;
-                more < STEPS && step.decision().goesOn(step.obstacle().isEmpty(), raced);
-                more++) {
-            raced = step.obstacle().isPresent();
-            replica.refresh();
-            step = step().orElse(step);
-        }
-        runtime.members().decided(step.decision(), step.seen().succeeds());
-        runtime.members().awaitAnother(step.awaitsAnother());
-        report(step);
-        if (step.decision() instanceof FailoverDecision.AwaitFence await
-                && await.remaining().toNanos() < AGAIN) {
-            return await.remaining().toNanos() + World.MS;
-        }
-        return step.awaitsAnother() ? SOON : AGAIN;
+        return run.again().toNanos();
     }
 
-    private Optional<Step> step() {
-        QuorumReading basis = runtime().reading();
-        Snapshot seen = mutant.sees(city.leftBehind.shownIn(runtime().snapshot(process.now()), estate.world.now()));
-        FailoverDecision decision = mutant.decides(seen, FailoverDecider.decide(seen));
-        if (runtime().members().awaitsCloseLook(decision.settled())) {
-            return Optional.empty();
+    /** A loop may rest only while it would decide the same. This check doesn't rely on the product's own trigger. */
+    private void watchRest(Process.Answer<Boolean> next) {
+        Process resting = process;
+        estate.world.after(
+                3 * World.S / 2,
+                () -> undecided(resting, next).ifPresent(first -> {
+                    long thaws = resting.thaws;
+                    estate.world.after(
+                            World.S,
+                            () -> undecided(resting, next)
+                                    .filter(still -> still.equals(first) && resting.thaws == thaws)
+                                    .ifPresent(still ->
+                                            estate.witness.violated("I7: %s has not woken up for a second to decide %s"
+                                                    .formatted(resting.name, still))));
+                }));
+    }
+
+    private Optional<String> undecided(Process resting, Process.Answer<Boolean> next) {
+        return next.given() || !resting.runs() || !leads
+                ? Optional.empty()
+                : Optional.of(name(decide(replica.runtime().snapshot(process.now()))
+                                .decision()))
+                        .filter(now -> !now.equals(name(last)));
+    }
+
+    private static String name(FailoverDecision decision) {
+        return decision.action() + "/" + decision.reason();
+    }
+
+    @Override
+    public OperatorClock clock() {
+        return process;
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public Executor ownThreads() {
+        return process::spawn;
+    }
+
+    @Override
+    public boolean leads() {
+        return leads;
+    }
+
+    @Override
+    public void wakeUp() {
+        if (!mutant.is(Mutant.FORGET_WAKE_UP)) {
+            due.give(true);
         }
+    }
+
+    @Override
+    public RuleResult decide(Snapshot observed) {
+        Snapshot seen = mutant.sees(city.leftBehind.shownIn(observed, estate.world.now()));
+        RuleResult result = FailoverDecider.evaluate(seen);
+        return new RuleResult(result.state(), result.rule(), mutant.decides(seen, result.decision()));
+    }
+
+    @Override
+    public Outcome execute(FailoverLoop.Decided decided, Function<QuorumReading, Outcome> product) {
+        FailoverDecision decision = decided.decision();
         if (heldUp && !(decision instanceof FailoverDecision.Hold)) {
             estate.world.running.sleep(estate.world.between(0, HELD_UP));
         }
         estate.witness.decided(city, decision);
-        estate.snapshots.accept(process, seen);
+        estate.snapshots.accept(process, decided.seen());
         if (last == null || last.getClass() != decision.getClass() || last.reason() != decision.reason()) {
             estate.world.trace(() -> process.name + " " + decision);
         }
         last = decision;
-        if (decision instanceof FailoverDecision.AwaitDiscard waiting && waiting.needsHuman()) {
+        askHuman(decided);
+        Outcome outcome =
+                product.apply(mutant.actsOn(decided.basis(), replica.runtime().reading()));
+        if (decision instanceof FailoverDecision.Follow && outcome.isDone()) {
+            estate.copies.followed(city);
+        }
+        return outcome;
+    }
+
+    private void askHuman(FailoverLoop.Decided decided) {
+        if (decided.decision() instanceof FailoverDecision.AwaitDiscard waiting && waiting.needsHuman()) {
             city.storage.asks(waiting.discard());
         }
-        if (decision.reason() == Reason.FENCE_UNCONFIRMED
-                && seen.quorum() instanceof Quorum.Reachable q
+        if (decided.decision().reason() == Reason.FENCE_UNCONFIRMED
+                && decided.seen().quorum() instanceof Quorum.Reachable q
                 && q.holder().isEmpty()) {
             q.epoch().ifPresent(city.fence::asks);
         }
-        Optional<String> obstacle =
-                replica.execute(mutant.actsOn(basis, runtime().reading()), decision);
-        if (decision instanceof FailoverDecision.Follow && obstacle.isEmpty()) {
-            estate.copies.followed(city);
+    }
+
+    @Override
+    public void ordered(Order order) {
+        estate.witness.ordered(city, order);
+    }
+
+    @Override
+    public Sessions.Proof believed(Sessions.Proof proof) {
+        return mutant.believes(proof, process);
+    }
+
+    /** Only a request to the API server may throw. */
+    @Override
+    public void caught(Throwable failure) {
+        if (failure instanceof KubernetesClientException) {
+            estate.world.trace(() -> process.name + " " + failure.getMessage());
+        } else {
+            estate.world.fail(failure);
         }
-        return Optional.of(new Step(seen, decision, obstacle));
     }
 
     /** The highest epoch survives in the policy's status, and which quorum the city goes by. */
-    private void report(Step step) {
-        long highest = runtime().highestEpoch();
-        String quorum =
-                runtime().quorumID(Optional.ofNullable(city.kube.statusQuorum)).orElse(null);
+    private void report(FailoverLoop.Step step) {
+        long highest = replica.runtime().highestEpoch();
+        String quorum = replica.runtime()
+                .quorumID(Optional.ofNullable(city.kube.statusQuorum))
+                .orElse(null);
         boolean grown = highest > city.kube.statusEpoch;
         if (grown || !Objects.equals(quorum, city.kube.statusQuorum)) {
             String holder = step.seen().lastHolder().map(City::name).orElse(null);

@@ -19,8 +19,8 @@ final class Process implements OperatorClock {
     /** How much faster its counting clock runs, in parts of a million. */
     final long drift;
 
-    /** How many turns of its loops an exception of the Kubernetes client ended. */
-    long failed;
+    /** How often it was thawed. */
+    long thaws;
 
     private boolean alive = true;
     private boolean frozen;
@@ -55,6 +55,7 @@ final class Process implements OperatorClock {
 
     void thaw() {
         frozen = false;
+        thaws++;
         List<Task> waiting = held;
         held = new ArrayList<>();
         waiting.forEach(task -> world.after(0, task::resume));
@@ -102,8 +103,8 @@ final class Process implements OperatorClock {
     void once(Runnable turn) {
         try {
             turn.run();
-        } catch (KubernetesClientException e) {
-            failed++;
+        } catch (KubernetesClientException _) {
+            // Whoever needs the request sends it again.
         }
     }
 

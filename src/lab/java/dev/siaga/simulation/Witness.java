@@ -3,6 +3,7 @@ package dev.siaga.simulation;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.Txn;
+import dev.siaga.engine.Order;
 import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -45,7 +46,7 @@ final class Witness implements SimEtcd.Witness {
     final Map<Long, Win> wins = new HashMap<>();
     private final Map<String, EnumSet<Reason>> decisions = new HashMap<>();
 
-    /** Of every decision so far, with its time, city and message, in their order. */
+    /** Of every decision and every order to an engine so far, each with its time and city. */
     long digest;
 
     private final PermitWitness permits;
@@ -119,6 +120,11 @@ final class Witness implements SimEtcd.Witness {
             contendsSealed = decision.reason() == Reason.HOLDER_SEALED;
         }
         moments.accept(decision.action(), city);
+    }
+
+    void ordered(SimCity city, Order order) {
+        digest = digest * DIGEST_FACTOR
+                + Objects.hash(estate.world.now(), city.name, order.getClass().getSimpleName());
     }
 
     /** I1, at every change of what accepts writes. */

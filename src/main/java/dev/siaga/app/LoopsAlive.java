@@ -1,6 +1,6 @@
 package dev.siaga.app;
 
-import dev.siaga.primacy.PrimacyLoops;
+import dev.siaga.operator.QueueScheduler;
 import java.time.Duration;
 import java.util.Map;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -12,15 +12,15 @@ import org.eclipse.microprofile.health.Liveness;
 class LoopsAlive implements HealthCheck {
     private static final Duration STILL = Duration.ofSeconds(60);
 
-    private final PrimacyLoops loops;
+    private final QueueScheduler scheduler;
 
-    LoopsAlive(PrimacyLoops loops) {
-        this.loops = loops;
+    LoopsAlive(QueueScheduler scheduler) {
+        this.scheduler = scheduler;
     }
 
     @Override
     public HealthCheckResponse call() {
-        Map.Entry<String, Duration> slowest = loops.slowest();
+        Map.Entry<String, Duration> slowest = scheduler.slowest();
         return HealthCheckResponse.named("loops")
                 .status(slowest.getValue().compareTo(STILL) < 0)
                 .withData("slowest", slowest.getKey())

@@ -1,7 +1,8 @@
 package dev.siaga.app;
 
 import dev.siaga.operator.Lead;
-import dev.siaga.operator.Loops;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -27,8 +28,8 @@ class RestoredCluster {
         this.kept = kept;
     }
 
-    void start(@Observes StartupEvent started, Loops loops, Lead lead) {
-        loops.start("restored-cluster", EVERY, () -> {
+    void start(@Observes StartupEvent started, Scheduler scheduler, Lead lead) {
+        scheduler.every("restored-cluster", EVERY, WorkQueue.Priority.FAILOVER, () -> {
             if (wentBack()) {
                 LOG.warn("this city's Kubernetes was restored from a snapshot: ending, to read everything again");
                 LeaderElection.lose(lead, kept);

@@ -5,8 +5,8 @@ import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
-import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.WorkQueue;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.StartupEvent;
@@ -33,7 +33,7 @@ public class CityWatch {
     private final Refusals refusals;
     private final List<Watcher> watchers;
     private final Duration every;
-    private final Loops loops;
+    private final Scheduler scheduler;
     private final Set<EstateKey> known = new HashSet<>();
     private int turn;
 
@@ -42,16 +42,16 @@ public class CityWatch {
             Refusals refusals,
             @All List<Watcher> watchers,
             @ConfigProperty(name = "siaga.watch.every", defaultValue = "15S") Duration every,
-            Loops loops) {
+            Scheduler scheduler) {
         this.estates = estates;
         this.refusals = refusals;
         this.watchers = watchers;
         this.every = every;
-        this.loops = loops;
+        this.scheduler = scheduler;
     }
 
     void start(@Observes @Priority(AFTER_THE_ESTATES) StartupEvent started) {
-        loops.start("watch", every.dividedBy(TURNS), this::look);
+        scheduler.every("watch", every.dividedBy(TURNS), WorkQueue.Priority.URGENT, this::look);
     }
 
     private void look() {
@@ -68,7 +68,7 @@ public class CityWatch {
     private void look(EstateState estate) {
         estates.ownCluster(estate.key())
                 .map(CityCluster::getSpec)
-                .ifPresent(city -> watchers.forEach(watcher -> WorkQueue.SHARED.submitIfIdle(
+                .ifPresent(city -> watchers.forEach(watcher -> scheduler.submitIfIdle(
                         WorkQueue.Priority.BACKGROUND, watcher, estate.key(), () -> look(watcher, estate, city))));
     }
 

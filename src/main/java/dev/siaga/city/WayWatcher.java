@@ -3,6 +3,7 @@ package dev.siaga.city;
 import dev.siaga.adapter.postgres.PostgresProbe;
 import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Lead;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.words.City;
 import jakarta.inject.Inject;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -46,10 +46,11 @@ public class WayWatcher {
     WayWatcher(
             PostgresProbe probe,
             Lead lead,
+            Scheduler scheduler,
             @ConfigProperty(name = "siaga.ways", defaultValue = "true") boolean enabled) {
         this(
                 (address, patience) -> probe.roundTrip(address.host(), address.port(), patience),
-                enabled ? Executors.newVirtualThreadPerTaskExecutor() : _ -> {},
+                enabled ? scheduler.threads() : _ -> {},
                 lead::held);
     }
 
@@ -127,7 +128,7 @@ public class WayWatcher {
                 estate.peers().told(city, askedAt, roundTrip);
                 boolean gone = roundTrip.isEmpty() && holds(estate, city) && silent(estate);
                 if (gone && estate.estate().commits().synchronous() && leads.getAsBoolean()) {
-                    estate.members().hurry();
+                    estate.schedule().hurry();
                 }
             }
         } finally {

@@ -4,7 +4,6 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
-import dev.siaga.estate.FirstLook;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusals;
@@ -78,7 +77,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     protected UpdateControl<CityCluster> follow(CityCluster city, Context<CityCluster> context) {
-        if (estateOf(city).filter(FirstLook::isAwaited).isPresent()) {
+        if (estateOf(city).filter(EstateState::isStarting).isPresent()) {
             return UpdateControl.<CityCluster>noUpdate().rescheduleAfter(SOON);
         }
         Duration again = city.getStatus() != null && apart(city.getStatus()) ? LATER : AGAIN;

@@ -46,7 +46,7 @@ public class CloudNativePgEngine implements Engine {
     }
 
     @Override
-    public boolean pollCanWait(EstateState estate) {
+    public boolean leaderIsEnough(EstateState estate) {
         return false;
     }
 

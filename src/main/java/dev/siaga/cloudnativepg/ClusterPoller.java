@@ -12,6 +12,7 @@ import dev.siaga.engine.Polls;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.PerEstate;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -48,8 +48,8 @@ public class ClusterPoller {
     private final PerEstate<AtomicBoolean> promoting = new PerEstate<>(_ -> new AtomicBoolean());
 
     @Inject
-    ClusterPoller(Clusters clusters, Instances instances, CityNodes nodes) {
-        this(clusters, instances, nodes, Executors.newVirtualThreadPerTaskExecutor());
+    ClusterPoller(Clusters clusters, Instances instances, CityNodes nodes, Scheduler scheduler) {
+        this(clusters, instances, nodes, scheduler.threads());
     }
 
     public ClusterPoller(Clusters clusters, Instances instances, CityNodes nodes, ExecutorService threads) {
@@ -62,14 +62,14 @@ public class ClusterPoller {
     /** Nothing was seen while it isn't known which instances there are. */
     void poll(EstateState estate) {
         Instant at = estate.clock().now();
-        long number = estate.members().begin();
+        long number = estate.members().beginPoll();
         Optional<ClusterState> cluster = read(estate.local());
         Optional<List<Pod>> pods = instances.pods(estate.local());
         if (pods.isEmpty()) {
             return;
         }
         List<InstanceReport> reports = askAll(estate, cluster, pods.get());
-        if (!estate.members().newest(number)) {
+        if (!estate.members().finishPoll(number)) {
             return;
         }
         List<Member> members = members(estate, cluster, reports);
@@ -91,7 +91,7 @@ public class ClusterPoller {
                 .engineFault(
                         agentFault(estate, cluster.get(), pods.get(), known).or(() -> disarmed(estate, reports)),
                         fault(estate, cluster.get(), known)));
-        estate.observed(new Observation.Observed(at, members, settings, Polls.primaryMissing(estate, members)));
+        estate.observed(new Observation.Observed(at, members, settings, Polls.recordPrimary(estate, members)));
         if (cluster.isPresent()
                 && written.filter(database -> usesNames(cluster.get(), database))
                         .isPresent()) {

@@ -29,8 +29,8 @@ public interface Engine {
     /** Polls the members, and stores the observation in the estate. */
     void poll(EstateState estate);
 
-    /** Whether the last poll is still good enough. It never blocks. */
-    boolean pollCanWait(EstateState estate);
+    /** Whether nothing has changed in the members, so that a poll would ask only their leader. It never blocks. */
+    boolean leaderIsEnough(EstateState estate);
 
     List<Check> checks();
 

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 
 /** Hands each call to the engine that runs that estate's database. */
 @Singleton
-class EngineSelector implements Engine {
+public class EngineSelector implements Engine {
     private final Engine patroni;
     private final Engine cloudNativePg;
 
-    EngineSelector(@Identifier("patroni") Engine patroni, @Identifier("cloudnativepg") Engine cloudNativePg) {
+    public EngineSelector(@Identifier("patroni") Engine patroni, @Identifier("cloudnativepg") Engine cloudNativePg) {
         this.patroni = patroni;
         this.cloudNativePg = cloudNativePg;
     }
@@ -50,8 +50,8 @@ class EngineSelector implements Engine {
     }
 
     @Override
-    public boolean pollCanWait(EstateState estate) {
-        return of(estate.local()).pollCanWait(estate);
+    public boolean leaderIsEnough(EstateState estate) {
+        return of(estate.local()).leaderIsEnough(estate);
     }
 
     @Override

@@ -20,14 +20,19 @@ import java.util.function.Consumer;
 public final class Polls {
     private Polls() {}
 
-    /** For how long the city has had no primary. A city that stands by lacks what it must have when none of its members runs. */
-    public static Duration primaryMissing(EstateState estate, List<Member> seen) {
+    /** Records whether a poll found a primary, and returns for how long none was. In a standby city any running member counts. */
+    public static Duration recordPrimary(EstateState estate, List<Member> seen) {
         boolean present = seen.stream().anyMatch(Member::writes)
                 || seen.stream().anyMatch(Member.Running.class::isInstance)
                         && !(estate.permit() instanceof Permit.Primary);
-        return !present && seen.stream().anyMatch(Member::missedInStall)
-                ? estate.members().primaryUnknown()
-                : estate.members().primaryMissing(present);
+        if (present) {
+            estate.members().resetPrimaryTimer();
+        } else if (seen.stream().anyMatch(Member::missedInStall)) {
+            estate.members().primaryUnknown();
+        } else {
+            estate.members().primaryMissed();
+        }
+        return estate.members().withoutPrimaryFor();
     }
 
     /** Call it before the request, and give it the answer: a member is compared with what it had reported before it was asked. */

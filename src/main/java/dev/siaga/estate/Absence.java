@@ -25,17 +25,16 @@ final class Absence {
     /** The look of this time didn't show it. */
     synchronized void seen(long look) {
         if (!missed) {
-            since += Math.max(0, look - since - MemberTracker.UNASKED.toNanos());
+            since += Math.max(0, look - since - PollSchedule.LONGEST_INTERVAL.toNanos());
         }
         missed = true;
         countedUntil = Math.max(since, look);
     }
 
-    /** Nobody knows whether it was there since the last poll. Answers for how long it is known to be missing. */
-    synchronized Duration skip(long now) {
+    /** Nobody knows whether it was there since the last poll. */
+    synchronized void skip(long now) {
         since += now - countedUntil;
         countedUntil = now;
-        return until(now);
     }
 
     synchronized Duration until(long now) {

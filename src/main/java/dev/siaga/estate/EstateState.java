@@ -5,11 +5,13 @@ import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.failover.fencing.BrokenFence;
 import dev.siaga.rules.failover.fencing.FenceCheck;
+import dev.siaga.rules.failover.fencing.FreezeProtection;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
+import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Streams;
 import dev.siaga.rules.failover.report.HeartbeatFactory;
@@ -38,6 +40,7 @@ public final class EstateState {
     private final PolledPositions polled = new PolledPositions();
     private final TimelineSight timeline;
     private final MemberTracker seen;
+    private final PollSchedule schedule;
     private final QuorumCache sight;
     private final GuardSight guard;
     private final LastReign lastReign = new LastReign();
@@ -55,6 +58,7 @@ public final class EstateState {
         this.positions = new PositionHistory(clock::nanoTime);
         this.timeline = new TimelineSight(clock::nanoTime);
         this.seen = new MemberTracker(clock);
+        this.schedule = new PollSchedule(clock, seen);
         this.sight = new QuorumCache(clock);
         this.guard = new GuardSight(clock);
         this.downtime = new Downtime(clock::nanoTime);
@@ -93,7 +97,7 @@ public final class EstateState {
     }
 
     public Observation observation() {
-        return seen.evidence();
+        return seen.observation();
     }
 
     public QuorumReading reading() {
@@ -132,6 +136,21 @@ public final class EstateState {
     /** When this city was looked at, and since when it looks as it does. */
     public MemberTracker members() {
         return seen;
+    }
+
+    public PollSchedule schedule() {
+        return schedule;
+    }
+
+    /** True while the operator has just started, and hasn't seen the quorum, the permit or the members yet. That is no fault to report. */
+    public boolean isStarting() {
+        return sight.isNew()
+                && (sight.unreachable().filter(Quorum::untried).isPresent() || !permit.known() || !seen.polledOnce());
+    }
+
+    /** What ends this city's members when they freeze, without an operator. */
+    public FreezeProtection freezeProtection() {
+        return seen.freezeProtection(estate().timing());
     }
 
     /** No thread touches the quorum or the permit of this estate any more. */
@@ -193,7 +212,7 @@ public final class EstateState {
         Permit before = permit.permit();
         Permit stored = read instanceof Permit.Absent ? before.deleted() : read;
         if (stored.epoch() > before.epoch() && permit.known()) {
-            seen.awaitPrimary();
+            seen.resetPrimaryTimer();
             seen.starts().turned();
             downtime.begins();
         }

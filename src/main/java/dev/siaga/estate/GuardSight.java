@@ -65,7 +65,7 @@ public final class GuardSight {
         Optional<String> found = fault;
         boolean overdue = found.equals(UNCHECKED)
                 && firstTriedAt.isPresent()
-                && clock.nanoTime() - firstTriedAt.getAsLong() >= FirstLook.AT_MOST.toNanos();
+                && clock.nanoTime() - firstTriedAt.getAsLong() >= PollSchedule.STARTUP_TIMEOUT.toNanos();
         return overdue ? UNCHECKABLE : found;
     }
 

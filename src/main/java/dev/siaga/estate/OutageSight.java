@@ -99,7 +99,7 @@ public final class OutageSight {
 
     /** What a poll shows first came about since the last one. The middle is the least wrong. */
     private Instant changedAt(Instant at) {
-        Instant earliest = at.minus(MemberTracker.UNASKED);
+        Instant earliest = at.minus(PollSchedule.LONGEST_INTERVAL);
         Instant last = polledAt.map(before -> before.isAfter(earliest) ? before : earliest)
                 .orElse(at);
         return last.plus(Duration.between(last, at).dividedBy(2));

@@ -76,7 +76,7 @@ public final class QuorumCache {
 
     /** Whether this replica has had the estate for so short a time that it needn't know all of it. */
     public boolean isNew() {
-        return since(started).compareTo(FirstLook.AT_MOST) < 0;
+        return since(started).compareTo(PollSchedule.STARTUP_TIMEOUT) < 0;
     }
 
     /** The primary's positions as they became known here, whoever is primary. */

@@ -21,7 +21,7 @@ public record Refusal(String what, String why, boolean decided) {
     private static final Set<Integer> PASSING =
             Set.of(HttpURLConnection.HTTP_CONFLICT, HttpURLConnection.HTTP_NOT_FOUND, TOO_MANY_REQUESTS);
 
-    static Refusal of(String what, Throwable failure) {
+    public static Refusal of(String what, Throwable failure) {
         return switch (failure) {
             case KubernetesClientException e ->
                 new Refusal(what, words(e), answered(e) && e.getCode() < 500 && !PASSING.contains(e.getCode()));

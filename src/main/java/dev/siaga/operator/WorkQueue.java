@@ -27,8 +27,8 @@ public final class WorkQueue {
     private static final int OLDEST_EVERY = 8;
 
     public enum Priority {
-        /** A poll without which a permit could not be renewed. */
-        PERMIT,
+        /** Polls without which a permit could not be renewed, and timers that never block. */
+        URGENT,
         /** Polls, decisions and routing of estates that Siaga guards. */
         FAILOVER,
         /** Adoptions, statuses, Events, Incidents and measurements. */

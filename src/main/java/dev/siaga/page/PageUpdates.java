@@ -1,6 +1,7 @@
 package dev.siaga.page;
 
-import dev.siaga.operator.Loops;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.page.Board;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -32,7 +33,7 @@ class PageUpdates {
     private final EstateSights sights;
     private final Watches watches;
     private final PageSettings settings;
-    private final Loops loops;
+    private final Scheduler scheduler;
     private final Streams streams = new Streams();
     private final BroadcastProcessor<Beat> beats = BroadcastProcessor.create();
     private volatile boolean changed;
@@ -41,17 +42,17 @@ class PageUpdates {
     private Instant toldAt = Instant.EPOCH;
     private long number;
 
-    PageUpdates(EstateSights sights, Watches watches, PageSettings settings, Loops loops) {
+    PageUpdates(EstateSights sights, Watches watches, PageSettings settings, Scheduler scheduler) {
         this.sights = sights;
         this.watches = watches;
         this.settings = settings;
-        this.loops = loops;
+        this.scheduler = scheduler;
     }
 
     void start(@Observes @Priority(AFTER_THE_WATCHES) StartupEvent started) {
-        if (loops.enabled() && settings.served()) {
+        if (scheduler.runsTasks() && settings.served()) {
             watches.start(() -> changed = true);
-            loops.start("page", TURN, this::turn);
+            scheduler.every("page", TURN, WorkQueue.Priority.BACKGROUND, this::turn);
         }
     }
 

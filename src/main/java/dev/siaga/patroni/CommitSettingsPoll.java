@@ -54,7 +54,7 @@ public class CommitSettingsPoll {
         }
         CommitSettings answer = read(estate, secret.get(), primary.get());
         if (estate.replication().commits().polled(primary.get().name(), answer)) {
-            estate.members().hurry();
+            estate.schedule().hurry();
         }
         states.of(estate).dueAt =
                 estate.clock().nanoTime() + (answer instanceof CommitSettings.Read ? EVERY : AFTER_FAILURE).toNanos();

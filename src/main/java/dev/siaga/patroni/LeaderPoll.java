@@ -2,7 +2,7 @@ package dev.siaga.patroni;
 
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.estate.EstateState;
-import dev.siaga.estate.FullPoll;
+import dev.siaga.estate.PollSchedule.FullPoll;
 import dev.siaga.patroni.MemberPoller.Result;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
@@ -24,7 +24,7 @@ record LeaderPoll(FullPoll by, Observation.Observed before, Member.Running leade
 
     /** Empty where all members have to be asked. */
     static Optional<LeaderPoll> enough(EstateState estate, List<Pod> pods, Instant at) {
-        Optional<FullPoll> by = estate.members().close().filter(look -> alike(look.pods(), pods));
+        Optional<FullPoll> by = estate.schedule().lastFullPoll().filter(look -> alike(look.pods(), pods));
         if (by.isEmpty()) {
             return Optional.empty();
         }

@@ -67,8 +67,8 @@ public class PatroniEngine implements Engine {
     }
 
     @Override
-    public boolean pollCanWait(EstateState estate) {
-        return poller.canWait(estate);
+    public boolean leaderIsEnough(EstateState estate) {
+        return poller.leaderIsEnough(estate);
     }
 
     @Override

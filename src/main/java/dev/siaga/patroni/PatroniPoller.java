@@ -11,7 +11,8 @@ import dev.siaga.city.CityNodes;
 import dev.siaga.engine.MemberProbes;
 import dev.siaga.engine.Polls;
 import dev.siaga.estate.EstateState;
-import dev.siaga.estate.FullPoll;
+import dev.siaga.estate.PollSchedule.FullPoll;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.patroni.MemberPoller.Result;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Member;
@@ -30,7 +31,6 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
@@ -57,14 +57,9 @@ public class PatroniPoller {
             PatroniMembers members,
             PatroniAnnotations notes,
             CityNodes nodes,
-            PostgresProbe probe) {
-        this(
-                patroni,
-                members,
-                notes,
-                nodes,
-                (host, port) -> probe.listens(host, port, PATIENCE),
-                Executors.newVirtualThreadPerTaskExecutor());
+            PostgresProbe probe,
+            Scheduler scheduler) {
+        this(patroni, members, notes, nodes, (host, port) -> probe.listens(host, port, PATIENCE), scheduler.threads());
     }
 
     /** With threads of the caller's, in which the members are asked. */
@@ -83,27 +78,21 @@ public class PatroniPoller {
         this.threads = threads;
     }
 
-    /** Whether a look would ask nobody now. It never waits. */
-    public boolean canWait(EstateState estate) {
+    /** Whether a poll would ask the leader alone. It never blocks. */
+    public boolean leaderIsEnough(EstateState estate) {
         return members.pods(estate.local())
-                        .flatMap(pods ->
-                                LeaderPoll.enough(estate, pods, estate.clock().now()))
-                        .isPresent()
-                && estate.members().rests();
+                .flatMap(pods -> LeaderPoll.enough(estate, pods, estate.clock().now()))
+                .isPresent();
     }
 
     /** Nothing was seen while it isn't known which members there are. */
     public void poll(EstateState estate) {
         Instant at = estate.clock().now();
-        long number = estate.members().begin();
+        long number = estate.members().beginPoll();
         members.pods(estate.local())
                 .ifPresent(pods -> LeaderPoll.enough(estate, pods, at)
                         .ifPresentOrElse(
-                                glance -> {
-                                    if (!estate.members().rests()) {
-                                        poll(estate, pods, glance, at, number);
-                                    }
-                                },
+                                leader -> poll(estate, pods, leader, at, number),
                                 () -> pollAll(estate, pods, Optional.empty(), number)));
     }
 
@@ -122,11 +111,11 @@ public class PatroniPoller {
             pollAll(estate, pods, Optional.of(leader).filter(poll -> poll.member() instanceof Member.Silent), number);
             return;
         }
-        if (!estate.members().newest(number)) {
+        if (!estate.members().finishPoll(number)) {
             return;
         }
-        estate.members().primaryMissing(true);
-        estate.members().glanced(glance.by());
+        estate.members().resetPrimaryTimer();
+        estate.schedule().polledLeader(glance.by());
         estate.observed(seen.get());
         nodes.placement(estate.local(), pods, seen.get().members()).ifPresent(estate.health()::placed);
     }
@@ -148,14 +137,14 @@ public class PatroniPoller {
         Optional<Observation.Settings> settings = answers.configured()
                 .map(s -> maker.filter(m -> m.moves() != Maker.Moves.BY_PATRONI).isPresent() ? s.awaitingByOthers() : s)
                 .map(c -> c.measured(MemberSummary.skew(looks), MemberSummary.oldestVersion(looks)));
-        if (!estate.members().newest(number)) {
+        if (!estate.members().finishPoll(number)) {
             return;
         }
 
         Observation.Observed observation =
-                new Observation.Observed(at, seen, settings, Polls.primaryMissing(estate, seen));
+                new Observation.Observed(at, seen, settings, Polls.recordPrimary(estate, seen));
         estate.observed(observation);
-        estate.members().lookedClosely(answers.configured().map(known -> new FullPoll(began, pods, known)));
+        estate.schedule().polledAll(answers.configured().map(known -> new FullPoll(began, pods, known)));
         followTimeline(estate, observation);
         nodes.placement(estate.local(), pods, seen).ifPresent(estate.health()::placed);
     }

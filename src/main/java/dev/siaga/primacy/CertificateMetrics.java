@@ -5,7 +5,8 @@ import dev.siaga.adapter.wire.Validity;
 import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
-import dev.siaga.operator.Loops;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.quarkus.runtime.StartupEvent;
@@ -41,8 +42,8 @@ class CertificateMetrics {
                 registry, "siaga.certificate.not.after.timestamp.seconds", "When a certificate that Siaga needs ends");
     }
 
-    void start(@Observes StartupEvent started, Loops loops) {
-        loops.start("certificates", EVERY, this::measure);
+    void start(@Observes StartupEvent started, Scheduler scheduler) {
+        scheduler.every("certificates", EVERY, WorkQueue.Priority.BACKGROUND, this::measure);
     }
 
     private void measure() {

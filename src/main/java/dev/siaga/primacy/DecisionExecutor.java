@@ -1,10 +1,15 @@
 package dev.siaga.primacy;
 
+import static dev.siaga.primacy.Outcome.DONE;
+import static dev.siaga.primacy.Outcome.doneIf;
+
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
+import dev.siaga.primacy.Outcome.Blocked;
 import dev.siaga.quorum.Moves;
+import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -27,8 +32,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Carries a decision out, in the order that keeps one writer: the epoch, then the permit, then the engine; and the other way round on the way
- * down. Answers what stood in the way; every act is tried again by the next decision.
+ * Carries a decision out, in the order that keeps a single writer. A promotion takes the epoch, then the permit, and then
+ * orders the engine; a demotion goes the other way. Every step is safe to repeat.
  */
 @Singleton
 class DecisionExecutor {
@@ -49,27 +54,27 @@ class DecisionExecutor {
     }
 
     /** @param basis what the quorum had said before the decision was made: another thread may have read on since */
-    Optional<String> perform(EstateState estate, QuorumReading basis, FailoverDecision decision) {
+    Outcome execute(EstateState estate, QuorumReading basis, FailoverDecision decision) {
         return switch (decision) {
             case FailoverDecision.Hold h -> whileWaiting(estate, h.orders());
             case FailoverDecision.AwaitFence a -> whileWaiting(estate, a.orders());
             case AcquireEpoch c ->
-                unless(
+                doneIf(
                         primacy.acquire(estate, basis, c.epoch(), c.reason().word()),
                         "the epoch could not be won: another city may have it");
             case Promote p -> promote(estate, p);
             case Serve s -> {
                 serving(estate, s.epoch());
-                yield Optional.empty();
+                yield DONE;
             }
             case FailoverDecision.CloseWrites c -> {
                 serving(estate, c.epoch());
-                yield engine.execute(estate, new Order.CloseWrites(c.epoch()));
+                yield order(estate, new Order.CloseWrites(c.epoch()));
             }
-            case FailoverDecision.OpenWrites _ -> engine.execute(estate, new Order.OpenWrites());
+            case FailoverDecision.OpenWrites _ -> order(estate, new Order.OpenWrites());
             case Demote d -> demote(estate, d);
             case RecordSwitchoverId n ->
-                unless(
+                doneIf(
                         primacy.recordSwitchover(
                                 estate,
                                 n.epoch(),
@@ -79,97 +84,101 @@ class DecisionExecutor {
             case AbortSwitchover c -> callOff(estate, c.epoch());
             case StepDown s -> stepDown(estate, s);
             case FailoverDecision.RecordStopped r ->
-                unless(primacy.recordStopped(estate, basis, r.epoch()), "the quorum did not record the confirmation");
+                doneIf(primacy.recordStopped(estate, basis, r.epoch()), "the quorum did not record the confirmation");
             case FailoverDecision.DeleteUnfencedPods e ->
-                engine.execute(estate, new Order.DeletePods(e.members(), e.startedBefore()));
+                order(estate, new Order.DeletePods(e.members(), e.startedBefore()));
             case Release r ->
-                unless(primacy.release(estate, r.epoch(), r.fenced()), "the quorum did not take the key back");
+                doneIf(primacy.release(estate, r.epoch(), r.fenced()), "the quorum did not take the key back");
             case Follow f -> follow(estate, basis, f);
             case FailoverDecision.Reclone r -> reclone(estate, r);
-            case FailoverDecision.BootstrapStandby _ -> engine.execute(estate, new Order.Bootstrap());
+            case FailoverDecision.BootstrapStandby _ -> order(estate, new Order.Bootstrap());
             case FailoverDecision.SetSyncStandbyNames a -> {
                 serving(estate, estate.permit().epoch());
                 // The checkpoint comes first: commits are slower while they wait for the target of a switchover.
-                Optional<String> checkpoint = a.reason() == Reason.SWITCHING
-                        ? engine.execute(estate, new Order.Checkpoint())
-                        : Optional.empty();
-                yield checkpoint.or(() -> engine.execute(estate, new Order.SetSyncStandbyNames(a.names())));
+                Outcome checkpoint = a.reason() == Reason.SWITCHING ? order(estate, new Order.Checkpoint()) : DONE;
+                yield checkpoint.then(() -> order(estate, new Order.SetSyncStandbyNames(a.names())));
             }
             case FailoverDecision.RecordSyncStandbys w -> {
                 serving(estate, w.epoch());
-                yield unless(
+                yield doneIf(
                         primacy.recordSyncStandbys(estate, basis, w.epoch(), w.syncStandbys()),
                         "the quorum did not take it: the epoch's record has changed meanwhile");
             }
             case FailoverDecision.StopReceiving r
-            when r.reason() == Reason.UPSTREAM_DOWN -> engine.execute(estate, new Order.Disconnect());
+            when r.reason() == Reason.UPSTREAM_DOWN -> order(estate, new Order.Disconnect());
             case FailoverDecision.StopReceiving r when r.reason() == Reason.FENCING -> restartInRecovery(estate);
             case FailoverDecision.StopReceiving r
             when r.reason() == Reason.REJOINING && followsSinceLastPoll(estate) ->
-                Optional.of("this city has been configured to follow since the last poll");
+                new Blocked("this city has been configured to follow since the last poll");
             case FailoverDecision.StopReceiving _ ->
-                engine.execute(estate, new Order.StopWalReceiver())
-                        .or(() -> unless(shown(estate), "no poll has shown yet that it receives nothing"));
+                order(estate, new Order.StopWalReceiver())
+                        .then(() -> doneIf(pollShowsStop(estate), "no poll has shown yet that it receives nothing"));
             case FailoverDecision.ReportFinalLsn _ ->
-                unless(primacy.sendHeartbeat(estate), "the quorum did not take what this city says");
-            case FailoverDecision.ChooseStandbyLeader n ->
-                engine.execute(estate, new Order.ChooseStandbyLeader(n.member()));
+                doneIf(primacy.sendHeartbeat(estate), "the quorum did not take what this city says");
+            case FailoverDecision.ChooseStandbyLeader n -> order(estate, new Order.ChooseStandbyLeader(n.member()));
             case FailoverDecision.Reinitialize r ->
-                engine.execute(
+                order(
                         estate,
                         new Order.CloneReplica(
                                 r.member(),
                                 DiscardGate.keepsVolume(
                                         estate.snapshot(estate.clock().now()), r)));
             case FailoverDecision.AwaitDiscard a -> whileHeld(estate, a.held());
-            case FailoverDecision.AllowRewind a -> engine.execute(estate, new Order.AllowRewind(a.id()));
-            case FailoverDecision.Restart r -> engine.execute(estate, new Order.RestartReplica(r.member()));
+            case FailoverDecision.AllowRewind a -> order(estate, new Order.AllowRewind(a.id()));
+            case FailoverDecision.Restart r -> order(estate, new Order.RestartReplica(r.member()));
             case MarkStandby m ->
-                unless(
+                doneIf(
                         standingBy.markStandby(estate, m.epoch()),
                         "that waits until no member can be promoted any more, unless " + ANOTHER_WROTE);
         };
     }
 
-    /** An order that is blocked ends the list. */
-    private Optional<String> whileWaiting(EstateState estate, List<WaitOrder> orders) {
-        Optional<String> obstacle = Optional.empty();
-        for (WaitOrder order : orders) {
-            obstacle = obstacle.or(() -> execute(estate, order));
-        }
-        return obstacle;
+    private Outcome order(EstateState estate, Order order) {
+        return Outcome.of(engine.execute(estate, order));
     }
 
-    private Optional<String> execute(EstateState estate, WaitOrder order) {
+    private Outcome recordLoss(EstateState estate, long epoch, Optional<Divergence> divergence) {
+        return Outcome.of(loss.beforeRewind(estate, epoch, divergence));
+    }
+
+    /** An order that is blocked ends the list. */
+    private Outcome whileWaiting(EstateState estate, List<WaitOrder> orders) {
+        Outcome outcome = DONE;
+        for (WaitOrder order : orders) {
+            outcome = outcome.then(() -> execute(estate, order));
+        }
+        return outcome;
+    }
+
+    private Outcome execute(EstateState estate, WaitOrder order) {
         return switch (order) {
-            case PUBLISH_PRIMARY -> engine.execute(estate, new Order.PublishPrimary());
-            case RELEASE_LEADER_LOCK -> engine.execute(estate, new Order.ReleaseLeaderLock());
-            case CONFIRM_SYNC_STANDBYS -> engine.execute(estate, new Order.ConfirmSyncStandbyNames());
-            case DISCONNECT -> engine.execute(estate, new Order.Disconnect());
+            case PUBLISH_PRIMARY -> order(estate, new Order.PublishPrimary());
+            case RELEASE_LEADER_LOCK -> order(estate, new Order.ReleaseLeaderLock());
+            case CONFIRM_SYNC_STANDBYS -> order(estate, new Order.ConfirmSyncStandbyNames());
+            case DISCONNECT -> order(estate, new Order.Disconnect());
             case REPORT_LOSS -> {
                 loss.afterwards(estate);
-                yield Optional.empty();
+                yield DONE;
             }
         };
     }
 
     /** A permit that has expired is closed too: a member whose clock is behind could still renew its lock. */
-    private Optional<String> stepDown(EstateState estate, StepDown decision) {
+    private Outcome stepDown(EstateState estate, StepDown decision) {
         boolean expired = estate.permit() instanceof Permit.Primary permit
                 && permit.endedAt(estate.clock().now());
         boolean ended =
                 expired ? standingBy.mayTurn(estate) : standingBy.stepDown(estate, decision.epoch(), decision.reason());
-        return unless(ended, ANOTHER_WROTE).or(() -> engine.execute(estate, new Order.StopPrimary()));
+        return doneIf(ended, ANOTHER_WROTE).then(() -> order(estate, new Order.StopPrimary()));
     }
 
-    private Optional<String> restartInRecovery(EstateState estate) {
-        estate.members().primaryMissing(true); // the old primary has its time to start from now on
-        return unless(standingBy.mayTurn(estate), ANOTHER_WROTE)
-                .or(() -> engine.execute(estate, new Order.Disconnect()));
+    private Outcome restartInRecovery(EstateState estate) {
+        estate.members().resetPrimaryTimer(); // the old primary has its time to start from now on
+        return doneIf(standingBy.mayTurn(estate), ANOTHER_WROTE).then(() -> order(estate, new Order.Disconnect()));
     }
 
-    /** What this city has counts as it is seen once nothing more comes. Writes wait for that: so nobody waits for the next look. */
-    private boolean shown(EstateState estate) {
+    /** The city's position counts only when a poll shows that it receives nothing. Writes wait for that, so it polls at once. */
+    private boolean pollShowsStop(EstateState estate) {
         engine.poll(estate);
         return estate.snapshot(estate.clock().now()).streams().stoppedReceiver().isPresent();
     }
@@ -180,115 +189,108 @@ class DecisionExecutor {
 
     private void serving(EstateState estate, long epoch) {
         moves.complete(estate, epoch);
-        engine.execute(estate, new Order.PublishPrimary());
+        order(estate, new Order.PublishPrimary());
     }
 
-    private Optional<String> follow(EstateState estate, QuorumReading basis, Follow f) {
+    private Outcome follow(EstateState estate, QuorumReading basis, Follow f) {
         f.divergence().ifPresent(estate.replication().stalls()::turns);
-        return loss.beforeRewind(estate, f.epoch(), f.divergence())
-                .or(() -> unless(standingBy.mayTurn(estate), ANOTHER_WROTE))
-                .or(() -> estate.permit() instanceof Permit.Recloning begun
-                        ? deleteBeforeFollowing(estate, begun)
-                        : Optional.empty())
-                .or(() -> takeBack(estate, basis))
-                .or(() -> standBehind(estate, f.upstream(), f.slot()));
+        return recordLoss(estate, f.epoch(), f.divergence())
+                .then(() -> doneIf(standingBy.mayTurn(estate), ANOTHER_WROTE))
+                .then(() ->
+                        estate.permit() instanceof Permit.Recloning begun ? deleteBeforeFollowing(estate, begun) : DONE)
+                .then(() -> takeBack(estate, basis))
+                .then(() -> standBehind(estate, f.upstream(), f.slot()));
     }
 
     /** A member that followed the new primary would overwrite the WAL on a volume that is to be retained. */
-    private Optional<String> deleteBeforeFollowing(EstateState estate, Permit.Recloning begun) {
+    private Outcome deleteBeforeFollowing(EstateState estate, Permit.Recloning begun) {
         return estate.observation().receivesNothing()
-                ? engine.execute(estate, new Order.DeleteData(begun.until()))
-                : engine.execute(estate, new Order.Disconnect())
-                        .or(() -> Optional.of("its members stop receiving before they are deleted"));
+                ? order(estate, new Order.DeleteData(begun.until()))
+                : order(estate, new Order.Disconnect())
+                        .then(() -> new Blocked("its members stop receiving before they are deleted"));
     }
 
     /** Whoever is asked to approve wants to know how much would be lost. */
-    private Optional<String> whileHeld(EstateState estate, FailoverDecision held) {
+    private Outcome whileHeld(EstateState estate, FailoverDecision held) {
         if (estate.reading().heldBy(estate.self()).isPresent()) {
             serving(estate, estate.permit().epoch());
         }
         return switch (held) {
-            case Follow f -> loss.beforeRewind(estate, f.epoch(), f.divergence());
-            case FailoverDecision.Reclone r -> loss.beforeRewind(estate, r.epoch(), r.divergence());
-            default -> Optional.empty();
+            case Follow f -> recordLoss(estate, f.epoch(), f.divergence());
+            case FailoverDecision.Reclone r -> recordLoss(estate, r.epoch(), r.divergence());
+            default -> DONE;
         };
     }
 
     /** First nobody may hold the lock. The next decisions delete the data, and have the city follow the new primary. */
-    private Optional<String> reclone(EstateState estate, FailoverDecision.Reclone r) {
+    private Outcome reclone(EstateState estate, FailoverDecision.Reclone r) {
         boolean begun = estate.permit() instanceof Permit.Recloning;
-        Optional<String> obstacle = loss.beforeRewind(estate, r.epoch(), r.divergence())
-                .or(() -> unless(standingBy.reclone(estate, r), ANOTHER_WROTE));
-        if (obstacle.isPresent() || !begun) {
-            return obstacle;
+        Outcome outcome = recordLoss(estate, r.epoch(), r.divergence())
+                .then(() -> doneIf(standingBy.reclone(estate, r), ANOTHER_WROTE));
+        if (!outcome.isDone() || !begun) {
+            return outcome;
         }
-        return engine.execute(estate, new Order.DeleteData(r.olderThan()))
-                .or(() -> engine.execute(estate, new Order.ResetCluster()))
-                .or(() -> unless(standingBy.recloned(estate, r.epoch()), ANOTHER_WROTE));
+        return order(estate, new Order.DeleteData(r.olderThan()))
+                .then(() -> order(estate, new Order.ResetCluster()))
+                .then(() -> doneIf(standingBy.recloned(estate, r.epoch()), ANOTHER_WROTE));
     }
 
     /** First the quorum knows of the move, then the API server, and only then the database stops: so nobody has to wait for either while no city writes. */
-    private Optional<String> demote(EstateState estate, Demote d) {
+    private Outcome demote(EstateState estate, Demote d) {
         Optional<EpochRecord.Handover> known =
                 estate.reading().epoch().flatMap(EpochRecord::handover).filter(EpochRecord.Handover::open);
         if (known.isEmpty()) {
             EpochRecord.Handover move =
                     new EpochRecord.Handover(d.to(), d.id(), estate.clock().now(), true);
-            return engine.execute(estate, new Order.Checkpoint())
-                    .or(() -> unless(
+            return order(estate, new Order.Checkpoint())
+                    .then(() -> doneIf(
                             primacy.recordSwitchover(estate, d.epoch(), Optional.of(move)),
                             "the quorum did not record the switchover"));
         }
-        // An admission policy that this operator may not put right doesn't know of that: the permit ends first, then.
+        // A faulty admission policy may ignore that mark in the permit. Then the permit has to end first.
         boolean stays = standingBy.willStay(estate, d.epoch(), known.get().at());
         if (!stays && estate.guard().fault().isEmpty()) {
-            return Optional.empty();
+            return DONE;
         }
-        Optional<String> obstacle =
-                standBehind(estate, d.upstream(), estate.local().slot());
+        Outcome outcome = standBehind(estate, d.upstream(), estate.local().slot());
         engine.poll(estate); // while the primary still runs, so that it is known why it stops
-        return obstacle;
+        return outcome;
     }
 
-    private Optional<String> callOff(EstateState estate, long epoch) {
+    private Outcome callOff(EstateState estate, long epoch) {
         if (!primacy.recordSwitchover(estate, epoch, Optional.empty())) {
-            return Optional.of("the quorum did not record the end of the switchover");
+            return new Blocked("the quorum did not record the end of the switchover");
         }
         standingBy.mayLeave(estate, epoch);
-        estate.members().primaryMissing(true); // a database that took long to stop has its time to start again
-        return engine.execute(estate, new Order.Promote());
+        estate.members().resetPrimaryTimer(); // a database that took long to stop has its time to start again
+        return order(estate, new Order.Promote());
     }
 
-    private Optional<String> standBehind(EstateState estate, Estate.Upstream upstream, Optional<String> slot) {
+    private Outcome standBehind(EstateState estate, Estate.Upstream upstream, Optional<String> slot) {
         estate.replication().listens();
-        Optional<String> obstacle = engine.execute(estate, new Order.Follow(upstream, slot));
-        estate.replication().listens(); // a look in between may have shown the configuration as it was before
-        return obstacle;
+        Outcome outcome = order(estate, new Order.Follow(upstream, slot));
+        estate.replication().listens(); // a poll in between may have shown the configuration as it was before
+        return outcome;
     }
 
-    private Optional<String> promote(EstateState estate, Promote decision) {
+    private Outcome promote(EstateState estate, Promote decision) {
         if (!primacy.writePermit(estate, decision.epoch())) {
-            return Optional.of("the permit could not be written under epoch " + decision.epoch());
+            return new Blocked("the permit could not be written under epoch " + decision.epoch());
         }
         if (estate.observation().standsBy()) {
-            return engine.execute(estate, new Order.Promote());
+            return order(estate, new Order.Promote());
         }
-        return engine.execute(estate, new Order.PublishPrimary());
-    }
-
-    private static Optional<String> unless(boolean done, String otherwise) {
-        return done ? Optional.empty() : Optional.of(otherwise);
+        return order(estate, new Order.PublishPrimary());
     }
 
     /**
-     * Comes before a city follows another one again. If a suspicion has come since that was decided, a beacon may have
+     * Comes before a city follows another one again. If a suspicion has come since that was decided, a heartbeat may have
      * answered it already, and another city may win by that answer. Then this one must go on receiving nothing.
      */
-    private static Optional<String> takeBack(EstateState estate, QuorumReading basis) {
-        estate.replication().listens(); // first, so that no beacon answers a suspicion that comes later
-        return suspicion(estate.reading())
-                .filter(now -> !suspicion(basis).equals(Optional.of(now)))
-                .map(_ -> "the primary city has been suspected meanwhile");
+    private static Outcome takeBack(EstateState estate, QuorumReading basis) {
+        estate.replication().listens(); // first, so that no heartbeat answers a suspicion that comes later
+        Optional<Suspicion> now = suspicion(estate.reading());
+        return doneIf(now.isEmpty() || now.equals(suspicion(basis)), "the primary city has been suspected meanwhile");
     }
 
     private record Suspicion(long epoch, int number) {}

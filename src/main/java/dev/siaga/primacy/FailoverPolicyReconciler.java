@@ -5,22 +5,16 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
-import dev.siaga.estate.FirstLook;
-import dev.siaga.estate.QuorumReading;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Refusals.Whose;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.SteadyReconciler;
-import dev.siaga.operator.WorkQueue;
+import dev.siaga.primacy.FailoverLoop.Step;
 import dev.siaga.quorum.QuorumMembers;
 import dev.siaga.quorum.QuorumReader;
-import dev.siaga.rules.failover.FailoverDecider;
-import dev.siaga.rules.failover.RuleResult;
-import dev.siaga.rules.failover.model.FailoverDecision;
-import dev.siaga.rules.failover.model.FailoverDecision.Promote;
-import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.traffic.NamesStatus;
 import dev.siaga.traffic.PublicNames;
 import dev.siaga.traffic.TrafficSlices;
@@ -34,13 +28,12 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Observes, decides, executes and reports: twice a second while something is under way, and whenever something changes. */
+/** Runs the {@link FailoverLoop} of a policy, and reports what it did in Events and in the status. */
 @Singleton
 @ControllerConfiguration(name = FailoverPolicyReconciler.NAME, finalizerName = "siaga.dev/primacy")
 // The SDK's own writes of the finalizer are tried again for ever.
@@ -52,29 +45,29 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     private static final Duration LATER = Duration.ofSeconds(5);
 
     private final EstateRegistry estates;
-    private final GatedExecutor acts;
+    private final FailoverLoop loop;
     private final PolicyDeletion deletion;
     private final QuorumReader reader;
     private final TrafficSlices traffic;
     private final PublicNames names;
     private final DecisionReports reports;
-    private final HistoryRecorder history;
+    private final Scheduler scheduler;
     private final QuorumMembers members;
-    private final EstateNews news;
+    private final ReconcileTrigger trigger;
     private final DnsCondition dns;
     private final ShardTakeover takeover;
 
     FailoverPolicyReconciler(
             EstateRegistry estates,
-            GatedExecutor acts,
+            FailoverLoop loop,
             PolicyDeletion deletion,
             QuorumReader reader,
             TrafficSlices traffic,
             PublicNames names,
             DecisionReports reports,
-            HistoryRecorder history,
+            Scheduler scheduler,
             QuorumMembers members,
-            EstateNews news,
+            ReconcileTrigger trigger,
             DnsCondition dns,
             ShardTakeover takeover,
             Refusals refusals,
@@ -83,24 +76,24 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                 refusals,
                 applied,
                 new Shape<>(FailoverPolicyStatus.class, FailoverPolicyStatus::conditions, FailoverPolicy::new),
-                Step.AGAIN);
+                FailoverLoop.BUSY);
         this.estates = estates;
-        this.acts = acts;
+        this.loop = loop;
         this.deletion = deletion;
         this.reader = reader;
         this.traffic = traffic;
         this.names = names;
         this.reports = reports;
-        this.history = history;
+        this.scheduler = scheduler;
         this.members = members;
-        this.news = news;
+        this.trigger = trigger;
         this.dns = dns;
         this.takeover = takeover;
     }
 
     @Override
     public List<EventSource<?, FailoverPolicy>> prepareEventSources(EventSourceContext<FailoverPolicy> context) {
-        return List.of(news.events(), new OwnEvents<>(names::forget), shardEvents(context));
+        return List.of(trigger.events(), new OwnEvents<>(names::forget), shardEvents(context));
     }
 
     @Override
@@ -136,77 +129,28 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
         return queued(estate.get().priority(), () -> advance(policy, context, estate.get()));
     }
 
+    /** Reports only after the last step: while no city writes, nothing waits for an Event. */
     private UpdateControl<FailoverPolicy> advance(
             FailoverPolicy policy, Context<FailoverPolicy> context, EstateState estate) {
-        List<Step> taken = new ArrayList<>();
-        do {
-            Observed observed = observe(estate, !taken.isEmpty());
-            RuleResult decided = FailoverDecider.evaluate(observed.snapshot());
-            if (awaitsPoll(estate, decided.decision())) {
-                break;
-            }
-            taken.add(execute(policy, estate, observed, decided));
-        } while (Step.goOn(taken));
-        return taken.isEmpty()
-                ? UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(Step.SOON)
-                : report(policy, context, estate, taken);
-    }
-
-    /** @param basis is read before the snapshot: an act must fail if the quorum has changed since its decision */
-    private record Observed(QuorumReading basis, Snapshot snapshot) {}
-
-    private Observed observe(EstateState estate, boolean afterStep) {
-        if (afterStep || estate.members().awaitsAnother()) {
-            reader.refresh(estate);
+        FailoverLoop.Run run = loop.run(estate, () -> routeTraffic(estate));
+        if (run.steps().isEmpty()) {
+            return UpdateControl.<FailoverPolicy>noUpdate().rescheduleAfter(run.again());
         }
-        if (!afterStep && (estate.members().awaitsAnother() || estate.members().presses())) {
-            routeTraffic(estate); // clients wait for the new primary, so this comes before the remaining steps
-        }
-        return new Observed(estate.reading(), estate.snapshot(estate.clock().now()));
-    }
-
-    /** True if the operator has just started, if only the leader was polled, or if a promotion's result isn't seen yet. */
-    private static boolean awaitsPoll(EstateState estate, FailoverDecision decision) {
-        return decision instanceof FailoverDecision.Hold && FirstLook.isAwaited(estate)
-                || estate.members().awaitsCloseLook(decision.settled())
-                || decision instanceof Promote && estate.members().awaitsPromotion();
-    }
-
-    /** A refused request is an obstacle like any other: the next decision starts from a new observation. */
-    private Step execute(FailoverPolicy policy, EstateState estate, Observed observed, RuleResult decided) {
-        String act = "what was decided";
-        Optional<String> obstacle;
-        try {
-            obstacle = acts.perform(estate, observed.basis(), decided.decision());
-            refusals().taken(Whose.of(policy), act);
-        } catch (RuntimeException e) {
-            obstacle = Optional.of(refusals().refused(Whose.of(policy), act, e).why());
-        }
-        if (decided.decision() instanceof Promote && obstacle.isEmpty()) {
-            estate.members().promoted();
-        }
-        return new Step(observed.snapshot(), decided, obstacle);
-    }
-
-    /** Only after the last step: while no city writes, nothing waits for an Event. */
-    private UpdateControl<FailoverPolicy> report(
-            FailoverPolicy policy, Context<FailoverPolicy> context, EstateState estate, List<Step> taken) {
-        Step last = taken.getLast();
-        estate.members().decided(last.decision(), last.seen().succeeds() || HistoryRecorder.awaitsFirstCommit(estate));
-        estate.members().awaitAnother(last.awaitsAnother());
         refusals().guard(Whose.of(policy), "its public names", () -> names.follow(policy, estate));
-        routeTraffic(estate);
-        WorkQueue.SHARED.submit(
-                WorkQueue.Priority.BACKGROUND,
-                history,
-                estate.key(),
-                () -> refusals().guard(estate.key().whose(), "recording the history", () -> history.record(estate)));
-        taken.forEach(step -> refusals()
-                .guard(
-                        Whose.of(policy),
-                        "reporting a decision",
-                        () -> reports.report(policy, estate, step.seen(), step.result(), step.obstacle())));
-        return writeStatus(policy, context, now -> status(now, estate, last), last.again());
+        for (Step step : run.steps()) {
+            refusals()
+                    .guard(
+                            Whose.of(policy),
+                            "reporting a decision",
+                            () -> reports.report(
+                                    policy,
+                                    estate,
+                                    step.seen(),
+                                    step.result(),
+                                    step.outcome().obstacle()));
+        }
+        return writeStatus(
+                policy, context, now -> status(now, estate, run.steps().getLast()), run.again());
     }
 
     private FailoverPolicyStatus status(FailoverPolicy policy, EstateState estate, Step last) {
@@ -218,7 +162,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
                         estate,
                         last.seen(),
                         last.result(),
-                        last.obstacle(),
+                        last.outcome().obstacle(),
                         reader.leftOut(estate.key()).orElseGet(members::finding),
                         conditions -> Stream.of(
                                         Optional.of(members.layout().condition(conditions, estate.estate())),
@@ -232,7 +176,7 @@ public class FailoverPolicyReconciler extends SteadyReconciler<FailoverPolicySta
     /** As a job of its own: an API server that is slow to refuse a Service must not delay the next decision. */
     private void routeTraffic(EstateState estate) {
         Runnable job = () -> traffic.follow(estate).ifPresent(city -> reports.led(estate, city));
-        WorkQueue.SHARED.submit(
+        scheduler.submit(
                 estate.priority(),
                 traffic,
                 estate.key(),

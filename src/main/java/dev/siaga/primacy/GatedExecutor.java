@@ -37,9 +37,8 @@ class GatedExecutor {
         this.engine = engine;
     }
 
-    /** Answers what stood in the way. */
-    Optional<String> perform(EstateState estate, QuorumReading basis, FailoverDecision decision) {
-        Optional<String> obstacle = judgeAgain(estate, decision).or(() -> acts.perform(estate, basis, decision));
+    Outcome execute(EstateState estate, QuorumReading basis, FailoverDecision decision) {
+        Outcome outcome = Outcome.of(judgeAgain(estate, decision)).then(() -> acts.execute(estate, basis, decision));
         Times last = times.of(estate);
         if (decision instanceof AwaitDiscard waiting && due(estate, last.inspected, INSPECT_EVERY)) {
             inspect(estate, waiting.discard(), waiting.copies());
@@ -57,7 +56,7 @@ class GatedExecutor {
                 engine.expireCopies(estate);
             }
         }
-        return obstacle;
+        return outcome;
     }
 
     /** A claim or a Pod may have changed since the inspection, and this replica may have stalled since its decision. */

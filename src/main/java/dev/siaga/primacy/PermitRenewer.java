@@ -61,7 +61,7 @@ public class PermitRenewer {
 
     void renew(EstateState estate, Sessions.Proof session) {
         Timing timing = estate.estate().timing();
-        estate.members().renewing();
+        estate.schedule().renewing();
         Optional<Permits.Stored> own =
                 Optional.ofNullable(written.get(estate)).filter(last -> stands(estate, last.permit()));
         Permits.Stored stored = own.orElseGet(() -> read(estate));

@@ -78,7 +78,7 @@ class PolicyDeletion {
             }
             return switch (progress) {
                 case QUORUM_SILENT, SUPERSEDED, PODS_LEFT -> Optional.of(LATER);
-                case UNBINDING -> Optional.of(Step.AGAIN);
+                case UNBINDING -> Optional.of(FailoverLoop.BUSY);
                 case DONE -> Optional.empty();
             };
         } catch (KubernetesClientException e) {

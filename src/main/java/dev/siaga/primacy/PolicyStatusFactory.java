@@ -100,8 +100,7 @@ final class PolicyStatusFactory {
         Optional<ReplicationStatus> replication = ReplicationStatus.of(estate, s);
         IncidentsElsewhere elsewhere = IncidentsElsewhere.of(estate);
         Conditions known = conditions(policy, before);
-        List<Condition> conditions = conditions(
-                known, s, readiness, estate.members().freezeCover(s.estate().timing()), members);
+        List<Condition> conditions = conditions(known, s, readiness, estate.freezeProtection(), members);
         return new FailoverPolicyStatus(
                 policy.getMetadata().getGeneration(),
                 holder(s).orElse(null),

@@ -5,6 +5,8 @@ import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Refusals;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.model.Permit;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,6 +28,7 @@ import java.util.stream.Collectors;
  * Renews first the session that all estates with the same lease duration share, and then each estate. Renewals have
  * threads of their own, and never wait in the work queue: a late one would stop a healthy primary.
  */
+@Singleton
 final class RenewalRounds {
     private static final int THREADS = 32;
 
@@ -34,14 +37,22 @@ final class RenewalRounds {
     private final Refusals refusals;
 
     /** Two pools, so that no permit waits behind the heartbeats of standby cities. */
-    private final Executor ofPrimaries = pool("siaga-permit-");
+    private final Executor ofPrimaries;
 
-    private final Executor ofStandbys = pool("siaga-heartbeat-");
+    private final Executor ofStandbys;
     private final Set<EstateKey> underWay = ConcurrentHashMap.newKeySet();
     private final Map<Duration, Long> renewedAt = new HashMap<>();
     private final Set<EstateState> begun = Collections.newSetFromMap(new WeakHashMap<>());
 
+    @Inject
     RenewalRounds(Sessions sessions, PermitRenewer keeper, Refusals refusals) {
+        this(sessions, keeper, refusals, pool("siaga-permit-"), pool("siaga-heartbeat-"));
+    }
+
+    RenewalRounds(
+            Sessions sessions, PermitRenewer keeper, Refusals refusals, Executor ofPrimaries, Executor ofStandbys) {
+        this.ofPrimaries = ofPrimaries;
+        this.ofStandbys = ofStandbys;
         this.sessions = sessions;
         this.keeper = keeper;
         this.refusals = refusals;

@@ -11,9 +11,9 @@ import dev.siaga.fence.Permits;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.Lead;
-import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.SameObject;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.Shard;
 import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.failover.model.Permit;
@@ -86,9 +86,9 @@ class ShardTakeover {
                 .register(registry);
     }
 
-    void start(@Observes @Priority(LAST) StartupEvent started, Loops loops) {
-        loops.start("shard-finder", EVERY, shards::findOthers);
-        loops.start("shard-takeover", EVERY, this::turn);
+    void start(@Observes @Priority(LAST) StartupEvent started, Scheduler scheduler) {
+        scheduler.every("shard-finder", EVERY, WorkQueue.Priority.FAILOVER, shards::findOthers);
+        scheduler.every("shard-takeover", EVERY, WorkQueue.Priority.FAILOVER, this::turn);
     }
 
     /** Why this shard doesn't run an estate, if its limit is the reason. */

@@ -2,7 +2,8 @@ package dev.siaga.quorum;
 
 import dev.siaga.adapter.etcd.EtcdClient;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.operator.Loops;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -19,22 +20,22 @@ public class QuorumMembers {
 
     private final EtcdClient etcd;
     private final SpaceMetrics space;
-    private final Loops loops;
+    private final Scheduler scheduler;
     private final EstateRegistry estates;
     private QuorumLayout lastPoll = QuorumLayout.UNKNOWN;
     private volatile QuorumLayout layout = QuorumLayout.UNKNOWN;
     private volatile MembersFinding finding = MembersFinding.NOT_ASKED;
 
-    QuorumMembers(EtcdClient etcd, SpaceMetrics space, Loops loops, EstateRegistry estates) {
+    QuorumMembers(EtcdClient etcd, SpaceMetrics space, Scheduler scheduler, EstateRegistry estates) {
         this.estates = estates;
         this.etcd = etcd;
         this.space = space;
-        this.loops = loops;
+        this.scheduler = scheduler;
     }
 
     void start(@Observes StartupEvent started) {
-        loops.start("quorum-members", EVERY, this::look);
-        loops.start("quorum-layout", LAYOUT_EVERY, this::pollLayout);
+        scheduler.every("quorum-members", EVERY, WorkQueue.Priority.BACKGROUND, this::look);
+        scheduler.every("quorum-layout", LAYOUT_EVERY, WorkQueue.Priority.BACKGROUND, this::pollLayout);
     }
 
     /** What was wrong with them at the last look, the gravest first. */

@@ -6,7 +6,8 @@ import dev.siaga.estate.DatabaseAddress;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.Lead;
-import dev.siaga.operator.Loops;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -29,19 +30,19 @@ public class AddressWatch {
     private final HostNames names;
     private final Announcer announcer;
     private final Lead lead;
-    private final Loops loops;
+    private final Scheduler scheduler;
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
-    AddressWatch(EstateRegistry estates, HostNames names, Announcer announcer, Lead lead, Loops loops) {
+    AddressWatch(EstateRegistry estates, HostNames names, Announcer announcer, Lead lead, Scheduler scheduler) {
         this.estates = estates;
         this.names = names;
         this.announcer = announcer;
         this.lead = lead;
-        this.loops = loops;
+        this.scheduler = scheduler;
     }
 
     void start(@Observes StartupEvent started) {
-        loops.start("address-watch", TURN, this::look);
+        scheduler.every("address-watch", TURN, WorkQueue.Priority.BACKGROUND, this::look);
     }
 
     private void look() {

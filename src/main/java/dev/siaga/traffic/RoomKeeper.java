@@ -11,8 +11,8 @@ import dev.siaga.estate.TrafficPlan.Address;
 import dev.siaga.estate.TrafficPlan.Scale;
 import dev.siaga.operator.Declined;
 import dev.siaga.operator.Lead;
-import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.traffic.Room;
 import dev.siaga.rules.traffic.RoomSight;
@@ -59,7 +59,7 @@ public class RoomKeeper {
     private final Lead lead;
     private final Refusals refusals;
     private final Duration step;
-    private final Loops loops;
+    private final Scheduler scheduler;
 
     private final Map<EstateKey, Kept> kept = new ConcurrentHashMap<>();
 
@@ -73,7 +73,7 @@ public class RoomKeeper {
             Lead lead,
             Refusals refusals,
             @ConfigProperty(name = "siaga.room.step", defaultValue = "1M") Duration step,
-            Loops loops) {
+            Scheduler scheduler) {
         this.estates = estates;
         this.watch = watch;
         this.pods = pods;
@@ -83,11 +83,11 @@ public class RoomKeeper {
         this.lead = lead;
         this.refusals = refusals;
         this.step = step;
-        this.loops = loops;
+        this.scheduler = scheduler;
     }
 
     void start(@Observes StartupEvent started) {
-        loops.start("room", TURN, this::look);
+        scheduler.every("room", TURN, WorkQueue.Priority.BACKGROUND, this::look);
     }
 
     /** Policies that can't be worked with, or that are gone, may have left a floor raised. */
@@ -95,8 +95,7 @@ public class RoomKeeper {
         kept.keySet().removeIf(key -> !estates.shards().isResponsible(key.namespace()));
         Stream.concat(estates.policies().stream().map(EstateKey::of), kept.keySet().stream())
                 .distinct()
-                .forEach(key ->
-                        WorkQueue.SHARED.submitIfIdle(WorkQueue.Priority.BACKGROUND, this, key, () -> turn(key)));
+                .forEach(key -> scheduler.submitIfIdle(WorkQueue.Priority.BACKGROUND, this, key, () -> turn(key)));
     }
 
     private void turn(EstateKey key) {

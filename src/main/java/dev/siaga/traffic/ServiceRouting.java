@@ -8,8 +8,8 @@ import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.operator.Lead;
-import dev.siaga.operator.Loops;
 import dev.siaga.operator.Refusals;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.traffic.Route;
 import dev.siaga.rules.traffic.RouteState;
@@ -42,7 +42,7 @@ public class ServiceRouting {
     private final RouteReports reports;
     private final Lead lead;
     private final Refusals refusals;
-    private final Loops loops;
+    private final Scheduler scheduler;
 
     private final Map<EstateKey, EstateRouting> routings = new ConcurrentHashMap<>();
 
@@ -53,18 +53,18 @@ public class ServiceRouting {
             RouteReports reports,
             Lead lead,
             Refusals refusals,
-            Loops loops) {
+            Scheduler scheduler) {
         this.estates = estates;
         this.watch = watch;
         this.slices = slices;
         this.reports = reports;
         this.lead = lead;
         this.refusals = refusals;
-        this.loops = loops;
+        this.scheduler = scheduler;
     }
 
     void start(@Observes StartupEvent started) {
-        loops.start("service-routing", TURN, this::route);
+        scheduler.every("service-routing", TURN, WorkQueue.Priority.URGENT, this::route);
     }
 
     /** Where the users of each service of this city are sent now; empty before that is known. */
@@ -82,8 +82,8 @@ public class ServiceRouting {
         estates.all().stream()
                 .filter(estate -> estates.shards().isResponsible(estate.key().namespace()))
                 .filter(estate -> !estate.plan().services().isEmpty() || routings.containsKey(estate.key()))
-                .forEach(estate -> WorkQueue.SHARED.submitIfIdle(
-                        WorkQueue.Priority.FAILOVER, this, estate.key(), () -> turn(estate)));
+                .forEach(estate ->
+                        scheduler.submitIfIdle(WorkQueue.Priority.FAILOVER, this, estate.key(), () -> turn(estate)));
     }
 
     private void forget(EstateKey estate) {

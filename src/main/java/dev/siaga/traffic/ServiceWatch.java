@@ -5,7 +5,8 @@ import dev.siaga.city.EstatePods;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
-import dev.siaga.operator.Loops;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -30,19 +31,19 @@ public class ServiceWatch {
     private final EstateRegistry estates;
     private final EstatePods pods;
     private final InstanceClient client;
-    private final Loops loops;
+    private final Scheduler scheduler;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<EstateKey, EstateWatch> watches = new ConcurrentHashMap<>();
 
-    ServiceWatch(EstateRegistry estates, EstatePods pods, InstanceClient client, Loops loops) {
+    ServiceWatch(EstateRegistry estates, EstatePods pods, InstanceClient client, Scheduler scheduler) {
         this.estates = estates;
         this.pods = pods;
         this.client = client;
-        this.loops = loops;
+        this.scheduler = scheduler;
     }
 
     void start(@Observes StartupEvent started) {
-        loops.start("service-watch", TURN, this::look);
+        scheduler.every("service-watch", TURN, WorkQueue.Priority.URGENT, this::look);
     }
 
     /** What was last seen of an estate's services; empty before the first look. */

@@ -76,7 +76,7 @@ class WayWatcherTest {
         assertEquals(Map.of(BANDUNGS, 5, SURABAYAS, 1), asked);
         assertTrue(estate.peers().lost(BANDUNG, Duration.ofSeconds(4).toNanos()));
         assertFalse(estate.peers().lost(SURABAYA, 0));
-        assertEquals(leads, estate.members().presses());
+        assertEquals(leads, estate.schedule().isUrgent());
     }
 
     /** It has nothing to do about that, and the one that leads needs the processors. */

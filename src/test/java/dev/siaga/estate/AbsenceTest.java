@@ -11,7 +11,8 @@ class AbsenceTest {
         var absence = new Absence(0);
         absence.seen(seconds(2));
 
-        assertEquals(Duration.ofSeconds(2), absence.skip(seconds(60)));
+        absence.skip(seconds(60));
+        assertEquals(Duration.ofSeconds(2), absence.until(seconds(60)));
         absence.seen(seconds(61));
         assertEquals(Duration.ofSeconds(3), absence.until(seconds(61)));
     }

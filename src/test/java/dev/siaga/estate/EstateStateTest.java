@@ -338,10 +338,10 @@ class EstateStateTest {
         EstateState jakarta = GivenEstate.at(clock);
         jakarta.permitSeen(new Permit.Primary(4, NOON));
         seconds = 70;
-        assertEquals(Duration.ofSeconds(70), jakarta.members().primaryMissing(false));
+        assertEquals(Duration.ofSeconds(70), jakarta.members().withoutPrimaryFor());
 
         jakarta.permitSeen(new Permit.Primary(5, NOON.plusSeconds(76)));
-        assertEquals(Duration.ZERO, jakarta.members().primaryMissing(false));
+        assertEquals(Duration.ZERO, jakarta.members().withoutPrimaryFor());
     }
 
     @Test

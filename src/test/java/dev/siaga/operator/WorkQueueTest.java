@@ -2,7 +2,7 @@ package dev.siaga.operator;
 
 import static dev.siaga.operator.WorkQueue.Priority.BACKGROUND;
 import static dev.siaga.operator.WorkQueue.Priority.FAILOVER;
-import static dev.siaga.operator.WorkQueue.Priority.PERMIT;
+import static dev.siaga.operator.WorkQueue.Priority.URGENT;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -34,7 +34,7 @@ class WorkQueueTest {
         enqueue(BACKGROUND, "status");
         enqueue(FAILOVER, "decision");
         enqueue(FAILOVER, "routing");
-        enqueue(PERMIT, "poll");
+        enqueue(URGENT, "poll");
 
         release();
 

@@ -26,19 +26,15 @@ import org.junit.jupiter.api.Test;
 class LeaderPollTest extends ObservedCity {
     private static final Duration EVERY = Duration.ofMillis(900);
 
-    /** It renews every two seconds, was looked at after the last time, and will do so again in a second. */
     @BeforeEach
     void all_is_well() {
-        jakarta.members().renewing();
-        clock.passes(Duration.ofMillis(2000));
-        jakarta.members().renewing();
+
         GivenEstate.hears(
                 jakarta,
                 Map.of(
                         "holder", GivenEstate.holder(GivenEstate.JAKARTA, 1),
                         "epoch", GivenEstate.epoch(GivenEstate.JAKARTA, 1)));
         jakarta.permitSeen(new Permit.Primary(1, clock.now().plusSeconds(6)));
-        jakarta.members().lookDue(EVERY);
         clock.passes(Duration.ofMillis(100));
         observer.poll(jakarta);
         assertEquals(5, asked.size(), asked::toString);
@@ -118,39 +114,6 @@ class LeaderPollTest extends ObservedCity {
     }
 
     @Test
-    void between_two_renewals_it_is_asked_once() {
-        observer.poll(jakarta);
-        asked.clear();
-
-        clock.passes(EVERY);
-        observer.poll(jakarta);
-        jakarta.members().renewing();
-        clock.passes(Duration.ofMillis(500));
-        observer.poll(jakarta);
-        assertEquals(List.of(), asked);
-
-        clock.passes(Duration.ofMillis(500));
-        observer.poll(jakarta);
-        assertTrue(asked.contains("status a"), asked::toString);
-    }
-
-    @Test
-    void who_renews_no_more_goes_on_asking() {
-        observer.poll(jakarta);
-        asked.clear();
-
-        clock.passes(Duration.ofSeconds(4));
-        GivenEstate.hears(
-                jakarta,
-                Map.of(
-                        "holder", GivenEstate.holder(GivenEstate.JAKARTA, 1),
-                        "epoch", GivenEstate.epoch(GivenEstate.JAKARTA, 1)));
-        observer.poll(jakarta);
-
-        assertTrue(asked.contains("status a"), asked::toString);
-    }
-
-    @Test
     void before_a_renewal_tells_how_long_the_fence_takes_the_configuration_is_read() {
         patroni.ttl = Duration.ofSeconds(60);
 
@@ -185,17 +148,16 @@ class LeaderPollTest extends ObservedCity {
     }
 
     @Test
-    void nothing_is_done_before_all_members_were_asked() {
+    void all_members_are_asked_when_something_is_to_be_done() {
         observer.poll(jakarta);
-        assertFalse(jakarta.members().awaitsCloseLook(true));
-        assertTrue(jakarta.members().awaitsCloseLook(false));
-        assertTrue(jakarta.members().lookDue(EVERY));
+        assertTrue(jakarta.schedule().onlyLeaderPolled());
+        jakarta.schedule().hurry();
         clock.passes(Duration.ofMillis(1));
 
         observer.poll(jakarta);
 
         assertTrue(asked.contains("status b"), asked::toString);
-        assertFalse(jakarta.members().awaitsCloseLook(false));
+        assertFalse(jakarta.schedule().onlyLeaderPolled());
     }
 
     /** Only what members said after the configuration was read proves that a standby city has no primary. */

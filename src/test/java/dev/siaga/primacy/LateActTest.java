@@ -43,7 +43,7 @@ class LateActTest {
                 Reason.FOLLOWING,
                 "");
 
-        Optional<String> obstacle = acts().perform(jakarta, basis, follow);
+        Optional<String> obstacle = acts().execute(jakarta, basis, follow).obstacle();
 
         assertEquals(made, changes);
         assertEquals(made == 0, obstacle.isPresent());

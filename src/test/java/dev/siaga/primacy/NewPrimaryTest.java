@@ -63,7 +63,7 @@ class NewPrimaryTest {
     }
 
     private void waits() {
-        acts().perform(
+        acts().execute(
                         jakarta,
                         jakarta.reading(),
                         new Hold(Reason.AWAITING_LOCAL_PRIMARY, "no running primary yet", WaitOrder.PUBLISH_PRIMARY));

@@ -19,6 +19,7 @@ class MutantsTest {
     @ParameterizedTest
     @CsvSource({
         "SKIP_GRACE, 3, CITY_CUT_OFF POWER_CUT OPERATOR_CRASH",
+        "FORGET_WAKE_UP, 1, ''",
         "NO_GUARD, 1, ''",
         "NO_LEADER_NAMED, 12, POWER_CUT CITY_CUT_OFF",
         "NO_MEMBER_CLONED, 17, LOG_SPOILT POWER_CUT SWITCHOVER",

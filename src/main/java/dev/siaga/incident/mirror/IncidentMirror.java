@@ -9,7 +9,8 @@ import dev.siaga.incident.mirror.MirrorSight.Mirroring;
 import dev.siaga.incident.resource.CourseMapping;
 import dev.siaga.incident.resource.Origin;
 import dev.siaga.operator.Lead;
-import dev.siaga.operator.Loops;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue;
 import dev.siaga.quorum.IncidentStore;
 import dev.siaga.quorum.IncidentStore.Held;
 import dev.siaga.quorum.IncidentStore.Reading;
@@ -54,7 +55,7 @@ public class IncidentMirror {
     private final SharedCauses causes;
     private final SeenBefore memory;
     private final Lead lead;
-    private final Loops loops;
+    private final Scheduler scheduler;
     private final Duration adoptAfter;
     private final Map<EstateKey, EstateMirror> mirrors = new ConcurrentHashMap<>();
     private final Map<EstateKey, Departure> departures = new ConcurrentHashMap<>();
@@ -75,7 +76,7 @@ public class IncidentMirror {
             SharedCauses causes,
             SeenBefore memory,
             Lead lead,
-            Loops loops,
+            Scheduler scheduler,
             @ConfigProperty(name = "siaga.incident.adopt-after", defaultValue = "30S") Duration adoptAfter) {
         this.estates = estates;
         this.store = store;
@@ -83,12 +84,12 @@ public class IncidentMirror {
         this.causes = causes;
         this.memory = memory;
         this.lead = lead;
-        this.loops = loops;
+        this.scheduler = scheduler;
         this.adoptAfter = adoptAfter;
     }
 
     void start(@Observes @Priority(LAST) StartupEvent started) {
-        loops.start("incident-mirror", EVERY, this::turn);
+        scheduler.every("incident-mirror", EVERY, WorkQueue.Priority.BACKGROUND, this::turn);
     }
 
     /** What wakes the reconciler; from then on its cache is looked at. */
@@ -158,7 +159,7 @@ public class IncidentMirror {
 
     /** Before that no namespace can be said to have no estate. */
     public boolean knowsEstates() {
-        return turned || !loops.enabled();
+        return turned || !scheduler.runsTasks();
     }
 
     public MirrorSight sight(Incident incident) {

@@ -5,6 +5,9 @@ import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.city.PodSelection;
 import dev.siaga.city.VanishedPods;
+import dev.siaga.engine.Engine;
+import dev.siaga.engine.EngineSelector;
+import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
@@ -13,10 +16,14 @@ import dev.siaga.estate.LocalCity;
 import dev.siaga.fence.AdmissionManifest;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
+import dev.siaga.operator.Lead;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Refusal;
+import dev.siaga.operator.Refusals;
 import dev.siaga.operator.Shard;
 import dev.siaga.patroni.LocalSwitchover;
 import dev.siaga.patroni.PatroniAnnotations;
+import dev.siaga.patroni.PatroniEngine;
 import dev.siaga.patroni.PatroniMembers;
 import dev.siaga.patroni.Recloning;
 import dev.siaga.patroni.StorageInspector;
@@ -28,6 +35,7 @@ import dev.siaga.rules.failover.model.Storage;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,10 +44,55 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The product's classes as a {@link Replica} needs them: what they ask of Kubernetes, the caller answers. */
 final class StandIns {
     private StandIns() {}
+
+    /** Shows the host each order. Patroni's own checks need SQL and a PostgreSQL operator, which aren't simulated. */
+    static Engine watched(Engine engine, Replica.Host host) {
+        return new EngineSelector(engine, engine) {
+            @Override
+            public Optional<String> execute(EstateState estate, Order order) {
+                host.ordered(order);
+                return engine.execute(estate, order);
+            }
+
+            @Override
+            public List<Check> checks() {
+                return engine instanceof PatroniEngine ? List.of() : engine.checks();
+            }
+        };
+    }
+
+    static final class Elected extends Lead {
+        private final Replica.Host host;
+
+        Elected(Replica.Host host) {
+            this.host = host;
+        }
+
+        @Override
+        public boolean held() {
+            return host.leads();
+        }
+    }
+
+    static final class Reported extends Refusals {
+        private final Replica.Host host;
+
+        Reported(MeterRegistry meters, Replica.Host host) {
+            super(meters);
+            this.host = host;
+        }
+
+        @Override
+        public Refusal refused(Whose whose, String what, Throwable why) {
+            host.caught(why);
+            return Refusal.of(what, why);
+        }
+    }
 
     static final class StoredPermits extends Permits {
         private final Replica.Api api;
@@ -76,9 +129,17 @@ final class StandIns {
     static final class StoredSessions extends Sessions {
         private final Replica.Api api;
 
-        StoredSessions(Etcd etcd, Replica.Api api, OperatorClock clock, Shard shard) {
-            super(etcd, null, clock, shard, "siaga-system");
+        private final Replica.Host host;
+
+        StoredSessions(Etcd etcd, Replica.Api api, Replica.Host host, Shard shard) {
+            super(etcd, null, host.clock(), shard, "siaga-system");
             this.api = api;
+            this.host = host;
+        }
+
+        @Override
+        public Optional<Proof> renew(Duration length, Duration margin, Consumer<Duration> apiTook) {
+            return super.renew(length, margin, apiTook).map(host::believed);
         }
 
         @Override

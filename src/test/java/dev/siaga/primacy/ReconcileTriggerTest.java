@@ -12,6 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.operator.Lead;
+import dev.siaga.operator.QueueScheduler;
+import dev.siaga.operator.Refusals;
+import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
@@ -28,8 +31,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class EstateNewsTest {
-    private final EstateNews news = new EstateNews(null, new Lead(), new PrimacyMetrics(new SimpleMeterRegistry()));
+class ReconcileTriggerTest {
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final FailoverLoop loop = new FailoverLoop(
+            FailoverDecider::evaluate,
+            (_, _) -> Outcome.DONE,
+            null,
+            null,
+            new QueueScheduler(false),
+            new Refusals(meters));
+    private final ReconcileTrigger trigger = new ReconcileTrigger(loop, new Lead(), new PrimacyMetrics(meters));
     private final EstateState estate = GivenEstate.heard(Map.of());
 
     @BeforeEach
@@ -37,8 +48,12 @@ class EstateNewsTest {
         heard(100);
         estate.permitSeen(new Permit.Primary(1, Instant.now().plusSeconds(60)));
         looked(100, "10.0.0.1", Member.Role.PRIMARY);
-        assertTrue(news.isNew(estate));
-        assertFalse(news.isNew(estate));
+        assertTrue(changed(estate));
+        assertFalse(changed(estate));
+    }
+
+    private boolean changed(EstateState state) {
+        return loop.noticeChange(state, state.snapshot(state.clock().now()));
     }
 
     private void heard(long position) {
@@ -75,38 +90,38 @@ class EstateNewsTest {
         estate.permitSeen(new Permit.Primary(1, Instant.now().plusSeconds(63)));
         looked(200, "10.0.0.1", Member.Role.PRIMARY);
 
-        assertFalse(news.isNew(estate));
+        assertFalse(changed(estate));
     }
 
     @Test
     void a_primary_at_another_address_is_some() {
         looked(100, "10.0.0.2", Member.Role.PRIMARY);
 
-        assertTrue(news.isNew(estate));
+        assertTrue(changed(estate));
     }
 
     @Test
     void so_is_one_that_runs_no_more_and_a_holder_that_is_gone() {
         looked(100, "10.0.0.1", Member.Role.REPLICA);
-        assertTrue(news.isNew(estate));
+        assertTrue(changed(estate));
 
         GivenEstate.hears(estate, Map.of("epoch", epoch(JAKARTA, 1)));
-        assertTrue(news.isNew(estate));
+        assertTrue(changed(estate));
     }
 
     @Test
     void after_a_look_nobody_waits_for_the_next_turn_where_a_step_may_come_any_moment() {
         List<Event> told = new ArrayList<>();
-        var events = news.events();
+        var events = trigger.events();
         events.setEventHandler(told::add);
         events.start();
         looked(100, "10.0.0.1", Member.Role.REPLICA);
 
-        news.looked(estate);
+        trigger.polled(estate);
         assertEquals(0, told.size());
 
-        estate.members().hurry();
-        news.looked(estate);
+        estate.schedule().hurry();
+        trigger.polled(estate);
         assertEquals(1, told.size());
     }
 
@@ -115,8 +130,8 @@ class EstateNewsTest {
     void so_is_a_planned_move_that_has_begun() {
         EstateState bandung = GivenEstate.of(GivenEstate.KEY, BANDUNG);
         GivenEstate.hears(bandung, Map.of("holder", holder(JAKARTA, 1), "epoch", epoch(JAKARTA, 1)));
-        news.isNew(bandung);
-        assertFalse(news.isNew(bandung));
+        changed(bandung);
+        assertFalse(changed(bandung));
 
         String move = "\"handover\":{\"to\":\"bandung\",\"id\":\"1\",\"at\":\"2026-11-20T10:00:00Z\",\"open\":true}";
         GivenEstate.hears(
@@ -125,6 +140,6 @@ class EstateNewsTest {
                         "holder", holder(JAKARTA, 1),
                         "epoch", epoch(JAKARTA, 1).replace("\"retired\":false", "\"retired\":false," + move)));
 
-        assertTrue(news.isNew(bandung));
+        assertTrue(changed(bandung));
     }
 }

@@ -8,15 +8,16 @@ import dev.siaga.city.NoNodes;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.city.WayWatcher;
 import dev.siaga.engine.Engine;
+import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.TrafficPlan;
-import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.Shard;
 import dev.siaga.patroni.LocalSwitchover;
 import dev.siaga.patroni.OperatorResource;
@@ -30,12 +31,13 @@ import dev.siaga.quorum.QuorumDocuments.HolderDocument;
 import dev.siaga.quorum.QuorumParser;
 import dev.siaga.quorum.QuorumReader;
 import dev.siaga.quorum.Sessions;
+import dev.siaga.rules.failover.RuleResult;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
-import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.rules.traffic.NamePlan;
 import dev.siaga.rules.traffic.RouteSight;
@@ -43,21 +45,23 @@ import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** One replica of a city's operator, made of the product's own classes; only what they ask is the caller's. */
 public final class Replica {
     public static final EstateKey KEY = new EstateKey("orders", "orders");
-    private static final Duration LOOK_EVERY = Duration.ofMillis(900);
-    private static final RenewalMetrics METRICS = new RenewalMetrics(new SimpleMeterRegistry());
+    private static final Duration POLL_INTERVAL = Duration.parse("PT" + FailoverTasks.POLL_INTERVAL);
+    private static final MeterRegistry METERS = new SimpleMeterRegistry();
+    private static final PrimacyMetrics GAUGES = new PrimacyMetrics(METERS);
+    private static final RenewalMetrics METRICS = new RenewalMetrics(METERS);
 
     /** What the replicas of one quorum have parsed: each document is parsed once, not by every replica. */
     public static final class Parsed {
@@ -113,58 +117,108 @@ public final class Replica {
         boolean standsBy();
     }
 
+    /** The process that the replica runs in. It watches what the product does, and a mutant changes it here. */
+    public interface Host {
+        OperatorClock clock();
+
+        Scheduler scheduler();
+
+        /** Runs each task in a thread of its own. */
+        Executor ownThreads();
+
+        boolean leads();
+
+        /** The product asks for a reconciliation. */
+        void wakeUp();
+
+        RuleResult decide(Snapshot seen);
+
+        /** @param product executes the decision on this reading of the quorum */
+        Outcome execute(FailoverLoop.Decided decided, Function<QuorumReading, Outcome> product);
+
+        void ordered(Order order);
+
+        Sessions.Proof believed(Sessions.Proof proof);
+
+        /** The product has caught this, and will try again. */
+        void caught(Throwable failure);
+    }
+
     private final EstateState runtime;
-    private final Guard guard;
-    private final QuorumReader reader;
-    private final Sessions sessions;
-    private final PermitRenewer keeper;
-    private final EpochTransactions primacy;
-    private final StandingBy standingBy;
-    private final WayWatcher ways;
-    private final Moves moves;
     private final VanishedPods vanished;
-    private final PatroniMembers members;
-    private final Engine engine;
-    private final GatedExecutor acts;
-    private final HistoryRecorder history;
-    private boolean renewing;
+    private final FailoverLoop loop;
+    private final FailoverTasks tasks;
 
     public Replica(
             City self,
             Shard shard,
             Estate estate,
-            OperatorClock clock,
+            Host host,
             Etcd etcd,
             PatroniClient patroni,
             Api api,
-            ExecutorService threads,
             Parsed parsed,
             Function<VanishedPods, Optional<Engine>> insteadOfPatroni) {
+        OperatorClock clock = host.clock();
+        Scheduler scheduler = host.scheduler();
         runtime = new EstateState(KEY, self, manifests(estate), clock);
         vanished = new VanishedPods(clock::nanoTime);
-        members = new StandIns.Members(api, vanished);
+        var members = new StandIns.Members(api, vanished);
+        var estates = new StandIns.Only(members, clock, runtime);
+        var refusals = new StandIns.Reported(METERS, host);
+        var guard = new StandIns.Bound(api);
+        var permits = new StandIns.StoredPermits(api);
+        var sessions = new StandIns.StoredSessions(etcd, api, host, shard);
+        var reader = new QuorumReader(estates, etcd, clock, _ -> parsed.parser);
+        var renewer = new PermitRenewer(etcd, sessions, permits, reader, METRICS);
+        var moves = new Moves(etcd, sessions);
+        Engine engine = StandIns.watched(
+                insteadOfPatroni.apply(vanished).orElseGet(() -> patroni(patroni, members, api, moves, scheduler)),
+                host);
+        var gate = new GatedExecutor(
+                new DecisionExecutor(
+                        new EpochTransactions(etcd, sessions, permits, guard),
+                        new StandingBy(permits, guard, engine),
+                        engine,
+                        moves),
+                engine);
+        loop = new FailoverLoop(
+                host::decide,
+                (state, decided) -> host.execute(decided, basis -> gate.execute(state, basis, decided.decision())),
+                reader,
+                new HistoryRecorder(moves, engine),
+                scheduler,
+                refusals);
+        var trigger = new ReconcileTrigger(loop, new StandIns.Elected(host), GAUGES);
+        trigger.events().setEventHandler(_ -> host.wakeUp());
+        trigger.events().start();
+        tasks = new FailoverTasks(
+                estates,
+                engine,
+                guard,
+                new WayWatcher(api::roundTrip, host.ownThreads(), host::leads),
+                reader,
+                new RenewalRounds(sessions, renewer, refusals, host.ownThreads(), host.ownThreads()),
+                renewer,
+                trigger,
+                scheduler,
+                refusals,
+                POLL_INTERVAL);
+    }
 
-        guard = new StandIns.Bound(api);
-        Permits permits = new StandIns.StoredPermits(api);
-        sessions = new StandIns.StoredSessions(etcd, api, clock, shard);
-        reader = new QuorumReader(new StandIns.Only(members, clock, runtime), etcd, clock, key -> parsed.parser);
-        keeper = new PermitRenewer(etcd, sessions, permits, reader, METRICS);
-        primacy = new EpochTransactions(etcd, sessions, permits, guard);
-        ways = new WayWatcher(api::roundTrip, threads, () -> true);
-        moves = new Moves(etcd, sessions);
+    private static Engine patroni(
+            PatroniClient client, PatroniMembers members, Api api, Moves moves, Scheduler scheduler) {
         var parts = new PatroniParts();
-        parts.client = patroni;
+        parts.client = client;
         parts.members = members;
         parts.notes = new StandIns.Noted(api);
         parts.resources = new OperatorResource(null, null, members);
-        parts.poller = new PatroniPoller(patroni, members, parts.notes, new NoNodes(), api::listens, threads);
+        parts.poller =
+                new PatroniPoller(client, members, parts.notes, new NoNodes(), api::listens, scheduler.threads());
         parts.recloning = new StandIns.ByCaller(members, api);
         parts.inspector = new StandIns.Inspected(members, api);
         parts.moves = moves;
-        engine = insteadOfPatroni.apply(vanished).orElseGet(parts::engine);
-        standingBy = new StandingBy(permits, guard, engine);
-        acts = new GatedExecutor(new DecisionExecutor(primacy, standingBy, engine, moves), engine);
-        history = new HistoryRecorder(moves, engine);
+        return parts.engine();
     }
 
     public EstateState runtime() {
@@ -179,93 +233,21 @@ public final class Replica {
         quorum.ifPresent(runtime.quorum()::remember);
     }
 
-    public EpochTransactions primacy() {
-        return primacy;
+    public void startTasks() {
+        tasks.schedule();
     }
 
-    public StandingBy standingBy() {
-        return standingBy;
-    }
-
-    public Moves moves() {
-        return moves;
-    }
-
-    public PatroniMembers members() {
-        return members;
+    /** Clients aren't routed through Services here. */
+    public FailoverLoop.Run reconcile() {
+        return loop.run(runtime, () -> {});
     }
 
     public void podDeleted(Pod last) {
         vanished.onDelete(last, false);
     }
 
-    public boolean lookDue() {
-        return runtime.members().lookDue(LOOK_EVERY);
-    }
-
-    /** Asks whom it is time to ask for the ways between the cities. */
-    public void measure() {
-        ways.look(runtime);
-    }
-
-    public void look() {
-        keeper.learn(runtime);
-        engine.poll(runtime);
-        guard.check(runtime);
-    }
-
-    /** Runs the engine's own checks that are due. */
-    public void check() {
-        engine.checks().stream()
-                .filter(check -> check.due().test(runtime))
-                .forEach(check -> check.run().accept(runtime));
-    }
-
-    /** Whether there is anything that could be renewed. */
-    public boolean looked() {
-        return runtime.reading().holder().isPresent()
-                && runtime.members().polledWithin(runtime.estate().timing().permit());
-    }
-
-    public Optional<String> execute(QuorumReading basis, FailoverDecision decision) {
-        return acts.perform(runtime, basis, decision);
-    }
-
-    public void recordHistory() {
-        history.record(runtime);
-    }
-
-    public void read() {
-        reader.readAll();
-    }
-
-    public void glimpse() {
-        reader.glimpse();
-    }
-
-    public void refresh() {
-        reader.refresh(runtime);
-    }
-
     public void configure(Estate estate) {
         runtime.configure(manifests(estate));
-    }
-
-    /** As the keeper's loop does: the session, and only with a fresh proof of it beacon and permit. */
-    public void renew(UnaryOperator<Sessions.Proof> believed) {
-        PermitRequest.session(sessions, runtime.estate().timing(), List.of(runtime))
-                .map(believed)
-                .filter(_ -> !renewing)
-                .ifPresent(this::renewBy);
-    }
-
-    private void renewBy(Sessions.Proof proof) {
-        renewing = true;
-        try {
-            keeper.renew(runtime, proof);
-        } finally {
-            renewing = false;
-        }
     }
 
     public static Permit permitOf(Lease lease) {

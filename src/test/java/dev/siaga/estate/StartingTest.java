@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class FirstLookTest {
+class StartingTest {
     private final TurnedClock clock = new TurnedClock();
     private final EstateState estate = GivenEstate.at(clock);
 
@@ -30,10 +30,10 @@ class FirstLookTest {
     void it_is_awaited_until_the_quorum_the_permit_and_the_members_are_all_known(
             boolean quorum, boolean permit, boolean members) {
         learns(quorum, permit, members);
-        assertTrue(FirstLook.isAwaited(estate));
+        assertTrue(estate.isStarting());
 
         learns(!quorum, !permit, !members);
-        assertFalse(FirstLook.isAwaited(estate));
+        assertFalse(estate.isStarting());
     }
 
     @Test
@@ -41,11 +41,11 @@ class FirstLookTest {
         learns(false, true, true);
 
         GivenEstate.silent(estate, "no answer in 3 s");
-        assertTrue(FirstLook.isAwaited(estate));
+        assertTrue(estate.isStarting());
         assertEquals(SiagaLevel.NORMAL, toldAfterNormal());
 
         GivenEstate.silent(estate, "no answer in 3 s");
-        assertFalse(FirstLook.isAwaited(estate));
+        assertFalse(estate.isStarting());
         assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
     }
 
@@ -55,7 +55,7 @@ class FirstLookTest {
 
         GivenEstate.silent(estate, "no answer in 3 s");
 
-        assertFalse(FirstLook.isAwaited(estate));
+        assertFalse(estate.isStarting());
         assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
     }
 
@@ -87,11 +87,11 @@ class FirstLookTest {
     @Test
     void what_never_gets_known_is_not_awaited_for_ever() {
         clock.passes(Duration.ofSeconds(14));
-        assertTrue(FirstLook.isAwaited(estate));
+        assertTrue(estate.isStarting());
         assertEquals(SiagaLevel.NORMAL, toldAfterNormal());
 
         clock.passes(Duration.ofSeconds(1));
-        assertFalse(FirstLook.isAwaited(estate));
+        assertFalse(estate.isStarting());
         assertEquals(SiagaLevel.SIAGA_1, toldAfterNormal());
     }
 
