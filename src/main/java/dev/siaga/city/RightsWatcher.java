@@ -3,16 +3,14 @@ package dev.siaga.city;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateTimer;
 import dev.siaga.operator.EstateRights;
 import dev.siaga.operator.KeptRights;
 import dev.siaga.operator.Refusal;
 import dev.siaga.operator.Refusals;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 
 /**
  * Says which rights the operator lacks in an estate's namespace. Each refused write tells of itself; but Pods that can't
@@ -27,8 +25,7 @@ class RightsWatcher implements Watcher {
     private final EstateRights rights;
     private final KeptRights kept;
     private final Refusals refusals;
-    /** A policy that is applied again has a new runtime, and its rights are kept anew. */
-    private final Map<EstateState, Long> soundSince = Collections.synchronizedMap(new WeakHashMap<>());
+    private final EstateTimer timer = new EstateTimer();
 
     RightsWatcher(EstateRights rights, KeptRights kept, Refusals refusals) {
         this.rights = rights;
@@ -39,19 +36,18 @@ class RightsWatcher implements Watcher {
     @Override
     public void look(EstateState estate, CityClusterSpec city) {
         EstateKey key = estate.key();
-        Long sound = soundSince.get(estate);
-        if (sound != null && System.nanoTime() - sound < AGAIN.toNanos()) {
+        if (!timer.isDue(estate)) {
             return;
         }
         var policy = key.whose();
         Optional<String> missing = rights.missing(key.namespace());
         if (missing.isPresent()) {
-            soundSince.remove(estate);
+
             refusals.refused(policy, new Refusal(WHAT, missing.get(), true));
         } else {
             refusals.taken(policy, WHAT);
             kept.keep(key.namespace(), estate::stopped);
-            soundSince.put(estate, System.nanoTime());
+            timer.dueIn(estate, AGAIN);
         }
     }
 }

@@ -1,15 +1,14 @@
 package dev.siaga.cloudnativepg;
 
 import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateTimer;
 import dev.siaga.estate.LocalCity;
-import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.Refusal;
 import dev.siaga.rules.words.Shortened;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Whether Siaga can change the Cluster. Nobody can while CloudNativePG's operator is down, because its webhooks don't
@@ -20,20 +19,19 @@ final class ChangeCheck {
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(2);
 
     private final Clusters clusters;
-    private final PerEstate<AtomicLong> dueAt =
-            new PerEstate<>(estate -> new AtomicLong(estate.clock().nanoTime()));
+    private final EstateTimer timer = new EstateTimer();
 
     ChangeCheck(Clusters clusters) {
         this.clusters = clusters;
     }
 
     boolean due(EstateState estate) {
-        return !estate.stopped() && estate.clock().nanoTime() - dueAt.of(estate).get() >= 0;
+        return !estate.stopped() && timer.isDue(estate);
     }
 
     /** After a real change was refused. */
     void soon(EstateState estate) {
-        dueAt.of(estate).set(estate.clock().nanoTime());
+        timer.dueIn(estate, Duration.ZERO);
     }
 
     void attempt(EstateState estate) {
@@ -47,7 +45,7 @@ final class ChangeCheck {
                 estate.health().admitted(Optional.of(refusal(estate.local(), e)), Optional.empty());
             }
         }
-        dueAt.of(estate).set(estate.clock().nanoTime() + next.toNanos());
+        timer.dueIn(estate, next);
     }
 
     private static String refusal(LocalCity city, KubernetesClientException e) {

@@ -2,7 +2,7 @@ package dev.siaga.patroni;
 
 import dev.siaga.adapter.postgres.SettingsClient;
 import dev.siaga.estate.EstateState;
-import dev.siaga.estate.PerEstate;
+import dev.siaga.estate.EstateTimer;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.rules.failover.model.CommitSettings;
 import dev.siaga.rules.failover.model.Member;
@@ -16,18 +16,9 @@ public class CommitSettingsPoll {
     private static final Duration EVERY = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
-    /** Only one poll of an estate runs at a time. */
-    private static final class State {
-        private volatile long dueAt;
-
-        State(EstateState estate) {
-            dueAt = estate.clock().nanoTime();
-        }
-    }
-
     private final PostgresLogins logins;
     private final SettingsClient postgres;
-    private final PerEstate<State> states = new PerEstate<>(State::new);
+    private final EstateTimer timer = new EstateTimer();
 
     public CommitSettingsPoll(PostgresLogins logins, SettingsClient postgres) {
         this.logins = logins;
@@ -43,7 +34,7 @@ public class CommitSettingsPoll {
                         .settings()
                         .flatMap(settings -> settings.awaited().names())
                         .isPresent()
-                && estate.clock().nanoTime() - states.of(estate).dueAt >= 0;
+                && timer.isDue(estate);
     }
 
     public void poll(EstateState estate) {
@@ -56,8 +47,7 @@ public class CommitSettingsPoll {
         if (estate.replication().commits().polled(primary.get().name(), answer)) {
             estate.schedule().hurry();
         }
-        states.of(estate).dueAt =
-                estate.clock().nanoTime() + (answer instanceof CommitSettings.Read ? EVERY : AFTER_FAILURE).toNanos();
+        timer.dueIn(estate, answer instanceof CommitSettings.Read ? EVERY : AFTER_FAILURE);
     }
 
     private CommitSettings read(EstateState estate, String secret, Member.Running primary) {

@@ -4,6 +4,7 @@ import dev.siaga.adapter.patroni.MemberStatus;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.postgres.SettingsClient;
 import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateTimer;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.rules.failover.model.EpochRecord;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,8 +34,7 @@ public class LogicalConsumers {
     private final PatroniAnnotations notes;
     private final PostgresLogins logins;
     private final SettingsClient postgres;
-    private final PerEstate<AtomicLong> dueAt =
-            new PerEstate<>(estate -> new AtomicLong(estate.clock().nanoTime()));
+    private final EstateTimer timer = new EstateTimer();
 
     /** When the switchover began for which they were last ended. */
     private final PerEstate<AtomicReference<Instant>> endedFor = new PerEstate<>(_ -> new AtomicReference<>());
@@ -68,11 +67,11 @@ public class LogicalConsumers {
         return estate.replication().consumers().suspects()
                 && !estate.stopped()
                 && estate.observation().running(Member.Role.PRIMARY).isPresent()
-                && estate.clock().nanoTime() - dueAt.of(estate).get() >= 0;
+                && timer.isDue(estate);
     }
 
     void poll(EstateState estate) {
-        dueAt.of(estate).set(estate.clock().nanoTime() + EVERY.toNanos());
+        timer.dueIn(estate, EVERY);
         estate.replication().consumers().found(possible(estate) ? beyondTheLogin(estate) : _ -> false);
     }
 

@@ -9,17 +9,15 @@ import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.patroni.Upkeep;
 import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateTimer;
 import dev.siaga.estate.LocalCity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import java.util.function.BiFunction;
 import org.jboss.logging.Logger;
 
@@ -48,7 +46,7 @@ public class WriteAccessCheck {
     private final BiFunction<PatroniMember, Upkeep, PatroniAnswer<?>> change;
     private final PatroniMembers members;
     private final OperatorResource resources;
-    private final Map<EstateState, Long> dueAt = Collections.synchronizedMap(new WeakHashMap<>());
+    private final EstateTimer timer = new EstateTimer();
 
     @Inject
     WriteAccessCheck(
@@ -74,16 +72,14 @@ public class WriteAccessCheck {
 
     /** Never before the first look, which shows who answers at the members' addresses. */
     public boolean due(EstateState estate) {
-        Long due = dueAt.get(estate);
-        return !estate.stopped()
-                && estate.members().polledOnce()
-                && (due == null || estate.clock().nanoTime() - due >= 0);
+
+        return !estate.stopped() && estate.members().polledOnce() && timer.isDue(estate);
     }
 
     public void attempt(EstateState estate) {
         Optional<Maker> owner = resources.owner(estate.local());
         boolean admitted = owner.isPresent() ? changeResource(estate, owner.get()) : changePatroni(estate);
-        dueAt.put(estate, estate.clock().nanoTime() + (admitted ? EVERY : AGAIN).toNanos());
+        timer.dueIn(estate, admitted ? EVERY : AGAIN);
     }
 
     private boolean changeResource(EstateState estate, Maker maker) {

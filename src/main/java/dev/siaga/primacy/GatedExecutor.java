@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateState;
-import dev.siaga.estate.PerEstate;
+import dev.siaga.estate.EstateTimer;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.DiscardPolicy;
@@ -14,7 +14,6 @@ import dev.siaga.rules.failover.standby.DiscardGate;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Gives the {@link DiscardGate} its facts, and has it judge again by fresh ones just before data is destroyed. */
 @Singleton
@@ -22,15 +21,10 @@ class GatedExecutor {
     private static final Duration INSPECT_EVERY = Duration.ofSeconds(2);
     private static final Duration EXPIRE_EVERY = Duration.ofMinutes(5);
 
-    /** When each was last done. Only one reconciliation of an estate runs at a time. */
-    private static final class Times {
-        private volatile OptionalLong inspected = OptionalLong.empty();
-        private volatile OptionalLong expired = OptionalLong.empty();
-    }
-
     private final DecisionExecutor acts;
     private final Engine engine;
-    private final PerEstate<Times> times = new PerEstate<>(_ -> new Times());
+    private final EstateTimer inspection = new EstateTimer();
+    private final EstateTimer expiry = new EstateTimer();
 
     GatedExecutor(DecisionExecutor acts, Engine engine) {
         this.acts = acts;
@@ -39,10 +33,10 @@ class GatedExecutor {
 
     Outcome execute(EstateState estate, QuorumReading basis, FailoverDecision decision) {
         Outcome outcome = Outcome.of(judgeAgain(estate, decision)).then(() -> acts.execute(estate, basis, decision));
-        Times last = times.of(estate);
-        if (decision instanceof AwaitDiscard waiting && due(estate, last.inspected, INSPECT_EVERY)) {
+
+        if (decision instanceof AwaitDiscard waiting && inspection.isDue(estate)) {
             inspect(estate, waiting.discard(), waiting.copies());
-            last.inspected = OptionalLong.of(estate.clock().nanoTime());
+            inspection.dueIn(estate, INSPECT_EVERY);
         }
         if (decision.settled()
                 || decision instanceof AwaitDiscard
@@ -51,8 +45,8 @@ class GatedExecutor {
         }
         if (decision.settled()) {
             estate.health().storage().forgetInspection();
-            if (!estate.estate().paused() && due(estate, last.expired, EXPIRE_EVERY)) {
-                last.expired = OptionalLong.of(estate.clock().nanoTime());
+            if (!estate.estate().paused() && expiry.isDue(estate)) {
+                expiry.dueIn(estate, EXPIRE_EVERY);
                 engine.expireCopies(estate);
             }
         }
@@ -78,9 +72,5 @@ class GatedExecutor {
 
     private void inspect(EstateState estate, Discard discard, boolean copies) {
         estate.health().storage().inspected(discard.kind(), engine.inspect(estate, discard, copies));
-    }
-
-    private static boolean due(EstateState estate, OptionalLong last, Duration every) {
-        return last.isEmpty() || estate.clock().nanoTime() - last.getAsLong() >= every.toNanos();
     }
 }

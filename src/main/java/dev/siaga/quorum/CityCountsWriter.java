@@ -6,20 +6,19 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
 import dev.siaga.estate.EstateKey;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue.Priority;
 import dev.siaga.rules.slo.CityCounts;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 
 /**
- * Tells the other cities what this one counted, in a thread of its own and many documents in one transaction: five transactions a second at
+ * Tells the other cities what this one counted, with many documents in one transaction: five transactions a second at
  * most for a hundred ServiceSLOs each. What the quorum didn't take is told anew with the next evaluation.
  */
 @Singleton
@@ -32,11 +31,12 @@ public class CityCountsWriter {
 
     private final EtcdClient etcd;
     private final Map<String, Operation> pending = new ConcurrentHashMap<>();
-    private final AtomicBoolean telling = new AtomicBoolean();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    private final Scheduler scheduler;
     private volatile boolean heard = true;
 
-    public CityCountsWriter(EtcdClient etcd) {
+    public CityCountsWriter(EtcdClient etcd, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.etcd = etcd;
     }
 
@@ -63,22 +63,13 @@ public class CityCountsWriter {
     }
 
     private void start() {
-        if (telling.compareAndSet(false, true)) {
-            threads.submit(this::work);
-        }
+        scheduler.submit(Priority.BACKGROUND, this, "counts", this::work);
     }
 
     private void work() {
-        try {
-            while (!pending.isEmpty()) {
-                tellSome();
-                LockSupport.parkNanos(TOGETHER.toNanos());
-            }
-        } finally {
-            telling.set(false);
-        }
-        if (!pending.isEmpty()) {
-            start();
+        while (!pending.isEmpty()) {
+            tellSome();
+            LockSupport.parkNanos(TOGETHER.toNanos());
         }
     }
 

@@ -4,21 +4,20 @@ import dev.siaga.adapter.prometheus.Recording;
 import dev.siaga.adapter.prometheus.RecordingRules;
 import dev.siaga.adapter.prometheus.RecordingSettings;
 import dev.siaga.api.v1alpha1.ServiceSLO;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue.Priority;
 import dev.siaga.rules.slo.ServiceLevel;
 import dev.siaga.slo.PrometheusRules.Standing;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps the recording rules of each ServiceSLO as its manifest wants them: after every change of it and twice a minute by default, in a thread of its own, so that no
- * reconciler waits for it. What it came to is told in the next status.
+ * Keeps the recording rules of each ServiceSLO as its manifest wants them: after every change of it, and twice a minute by default.
+ * No reconciler waits for that. The next status reports the result.
  */
 @Singleton
 class Recordings {
@@ -28,11 +27,11 @@ class Recordings {
 
     private final PrometheusRules rules;
     private final RecordingSettings settings;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Scheduler scheduler;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
-    private final Set<String> underway = ConcurrentHashMap.newKeySet();
 
-    Recordings(PrometheusRules rules, RecordingSettings settings) {
+    Recordings(PrometheusRules rules, RecordingSettings settings, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.rules = rules;
         this.settings = settings;
     }
@@ -54,16 +53,14 @@ class Recordings {
     /** Returns at once. */
     void follow(ServiceSLO slo, ServiceLevel level) {
         String uid = slo.getMetadata().getUid();
-        if (!asked(slo) && standing(slo).isEmpty() || isFresh(slo, known.get(uid)) || !underway.add(uid)) {
+        if (!asked(slo) && standing(slo).isEmpty() || isFresh(slo, known.get(uid))) {
             return;
         }
-        threads.submit(() -> {
+        scheduler.submitIfIdle(Priority.BACKGROUND, this, uid, () -> {
             try {
                 learn(slo, act(slo, level));
             } catch (RuntimeException e) {
                 LOG.warnf(e, "slo=%s/%s recording not followed, trying again", namespace(slo), name(slo));
-            } finally {
-                underway.remove(uid);
             }
         });
     }

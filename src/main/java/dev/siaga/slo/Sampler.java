@@ -4,6 +4,7 @@ import dev.siaga.adapter.prometheus.IndicatorReader;
 import dev.siaga.adapter.prometheus.PrometheusAccess;
 import dev.siaga.adapter.prometheus.RecordedReader;
 import dev.siaga.adapter.prometheus.Recording;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.rules.slo.Counts;
 import dev.siaga.rules.slo.Maintenance;
 import dev.siaga.rules.slo.Reading;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
@@ -35,12 +35,13 @@ import java.util.concurrent.Future;
 class Sampler {
     private final IndicatorReader reader;
     private final RecordedReader recorded;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads;
 
     /** Where windows are read from. */
     record Source(PrometheusAccess access, Optional<Recording> recording) {}
 
-    Sampler(IndicatorReader reader, RecordedReader recorded) {
+    Sampler(IndicatorReader reader, RecordedReader recorded, Scheduler scheduler) {
+        this.threads = scheduler.threads();
         this.reader = reader;
         this.recorded = recorded;
     }

@@ -5,6 +5,7 @@ import dev.siaga.adapter.prometheus.PrometheusAccess;
 import dev.siaga.adapter.prometheus.Recording;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.operator.PrometheusSecrets;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.rules.slo.Alarm;
 import dev.siaga.rules.slo.Assessment;
 import dev.siaga.rules.slo.Assessor;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jboss.logging.Logger;
 
@@ -50,7 +50,7 @@ class SloEvaluations {
     private final Canaries canaries;
     private final Map<ResourceID, SloRuntime> runtimes = new ConcurrentHashMap<>();
     private final AtomicInteger running = new AtomicInteger();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads;
 
     SloEvaluations(
             Sampler sampler,
@@ -58,7 +58,9 @@ class SloEvaluations {
             PrometheusSecrets secrets,
             EstatePool estate,
             Recordings recordings,
-            Canaries canaries) {
+            Canaries canaries,
+            Scheduler scheduler) {
+        this.threads = scheduler.threads();
         this.sampler = sampler;
         this.reader = reader;
         this.secrets = secrets;

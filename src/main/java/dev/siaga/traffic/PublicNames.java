@@ -4,6 +4,8 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateState;
 import dev.siaga.operator.Announcer;
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue.Priority;
 import dev.siaga.rules.traffic.DnsRecord;
 import dev.siaga.rules.traffic.NameDecider;
 import dev.siaga.rules.traffic.NameDecision;
@@ -14,16 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps this city's DNSEndpoints as the decision about its names wants them, in a thread of its own, so that no failover waits for them: at once when
+ * Keeps this city's DNSEndpoints as the decision about its names wants them, in a job of its own, so that no failover waits for them: at once when
  * the decision changes, every half minute otherwise, every few seconds while something is wrong. The decision is made anew right before it is
  * written, so that a write that waited for its turn doesn't speak for a city that has lost primacy meanwhile.
  */
@@ -44,13 +43,12 @@ public class PublicNames {
     private final DnsEndpoints endpoints;
     private final ServiceRouting routing;
     private final Announcer announcer;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Scheduler scheduler;
     /** By the policy's uid: an unusable one has no estate, and the next of its name has no DNSEndpoints yet. */
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
-    private final Set<EstateKey> underway = ConcurrentHashMap.newKeySet();
-
-    PublicNames(DnsEndpoints endpoints, ServiceRouting routing, Announcer announcer) {
+    PublicNames(DnsEndpoints endpoints, ServiceRouting routing, Announcer announcer, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.endpoints = endpoints;
         this.routing = routing;
         this.announcer = announcer;
@@ -126,16 +124,14 @@ public class PublicNames {
 
     private void submit(FailoverPolicy policy, EstateKey estate, Object wanted, Supplier<Optional<NamesStanding>> act) {
         Known last = known.get(policy.getMetadata().getUid());
-        if (last != null && last.fresh(wanted) || !underway.add(estate)) {
+        if (last != null && last.fresh(wanted)) {
             return;
         }
-        threads.submit(() -> {
+        scheduler.submitIfIdle(Priority.FAILOVER, this, estate, () -> {
             try {
                 learn(policy, estate, wanted, act.get());
             } catch (RuntimeException e) {
                 LOG.warnf("estate=%s names not followed, trying again: %s", estate, e.getMessage());
-            } finally {
-                underway.remove(estate);
             }
         });
     }

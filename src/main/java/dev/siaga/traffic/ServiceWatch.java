@@ -15,8 +15,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.jboss.logging.Logger;
 
 /**
@@ -32,7 +30,7 @@ public class ServiceWatch {
     private final EstatePods pods;
     private final InstanceClient client;
     private final Scheduler scheduler;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
     private final Map<EstateKey, EstateWatch> watches = new ConcurrentHashMap<>();
 
     ServiceWatch(EstateRegistry estates, EstatePods pods, InstanceClient client, Scheduler scheduler) {
@@ -57,7 +55,7 @@ public class ServiceWatch {
                 continue;
             }
             try {
-                watches.computeIfAbsent(estate.key(), k -> new EstateWatch(pods::of, client, threads))
+                watches.computeIfAbsent(estate.key(), k -> new EstateWatch(pods::of, client, scheduler.threads()))
                         .look(estate, Instant.now());
             } catch (RuntimeException e) {
                 LOG.warnf("estate=%s services not seen: %s", estate.key(), e);

@@ -12,6 +12,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.lab.Strain;
+import dev.siaga.operator.QueueScheduler;
 import dev.siaga.quorum.CountsHearing.Heard;
 import dev.siaga.rules.slo.BudgetReadings;
 import dev.siaga.rules.slo.CityCounts;
@@ -53,7 +54,7 @@ class CountsIT {
 
     @Test
     void what_a_city_tells_the_others_hear_until_it_is_withdrawn() {
-        var bandung = new CityCountsWriter(etcd);
+        var bandung = new CityCountsWriter(etcd, new QueueScheduler(false));
         bandung.tell(estate, "api", counts("bandung", 1, Instant.now()));
         bandung.tell(estate, "web", counts("bandung", 2, Instant.now()));
         var hearing = new CountsHearing(etcd);
@@ -69,7 +70,7 @@ class CountsIT {
     @Test
     void what_was_there_before_is_as_old_as_its_city_says_and_what_comes_is_new_whatever_it_says() {
         Instant longAgo = Instant.now().minusSeconds(3600);
-        var bandung = new CityCountsWriter(etcd);
+        var bandung = new CityCountsWriter(etcd, new QueueScheduler(false));
         bandung.tell(estate, "api", counts("bandung", 1, longAgo));
         await().atMost(SOON).until(() -> bad(new CountsHearing(etcd), "api") == 1);
         var hearing = new CountsHearing(etcd);
@@ -85,7 +86,7 @@ class CountsIT {
 
     @Test
     void a_quorum_that_does_not_answer_is_waited_for_and_then_told() {
-        new CityCountsWriter(etcd).tell(estate, "api", counts("bandung", 1, Instant.now()));
+        new CityCountsWriter(etcd, new QueueScheduler(false)).tell(estate, "api", counts("bandung", 1, Instant.now()));
         var hearing = new CountsHearing(etcd);
         await().atMost(SOON).until(() -> bad(hearing, "api") == 1);
 
@@ -103,8 +104,8 @@ class CountsIT {
 
     @Test
     void a_thousand_service_levels_cost_the_quorum_few_requests() throws Exception {
-        var jakarta = new CityCountsWriter(etcd);
-        var bandung = new CityCountsWriter(etcd);
+        var jakarta = new CityCountsWriter(etcd, new QueueScheduler(false));
+        var bandung = new CityCountsWriter(etcd, new QueueScheduler(false));
         var hearing = new CountsHearing(etcd);
         double ranges = OperatorCity.running().quorumHandled("Range");
         double transactions = OperatorCity.running().quorumHandled("Txn");

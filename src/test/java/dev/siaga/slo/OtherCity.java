@@ -8,6 +8,7 @@ import dev.siaga.adapter.prometheus.RealPrometheus;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.operator.PrometheusSecrets;
+import dev.siaga.operator.QueueScheduler;
 import dev.siaga.quorum.CityCountsWriter;
 import dev.siaga.quorum.CountsHearing;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -53,9 +54,13 @@ final class OtherCity implements AutoCloseable {
                 parts.reader(),
                 parts.secrets(),
                 new EstatePool(
-                        parts.estates(), new CityCountsWriter(parts.etcd()), new CountsHearing(parts.etcd()), name),
+                        parts.estates(),
+                        new CityCountsWriter(parts.etcd(), new QueueScheduler(false)),
+                        new CountsHearing(parts.etcd()),
+                        name),
                 parts.recordings(),
-                new Canaries(new PartReader(parts.reader())));
+                new Canaries(new PartReader(parts.reader())),
+                new QueueScheduler(false));
         var usable = (SloMapping.Mapped.Usable) SloMapping.map(slo);
         runtime = evaluations.of(slo, usable);
         clock.scheduleAtFixedRate(this::evaluate, 0, 200, TimeUnit.MILLISECONDS);

@@ -3,6 +3,7 @@ package dev.siaga.incident.desk;
 import dev.siaga.operator.NotYet;
 import dev.siaga.operator.Refusals;
 import dev.siaga.operator.RetriedCall;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.ShardChange;
 import dev.siaga.rules.incident.Cause;
 import dev.siaga.rules.incident.Declaring;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -35,12 +35,13 @@ public class CauseReporter {
 
     private final IncidentDesk desk;
     private final Refusals refusals;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads;
     private final Map<Matter, RetriedCall<Seen>> matters = new ConcurrentHashMap<>();
     private final Map<Matter, RetriedCall<String>> observations = new ConcurrentHashMap<>();
     private final Map<Matter, String> names = new ConcurrentHashMap<>();
 
-    CauseReporter(IncidentDesk desk, Refusals refusals) {
+    CauseReporter(IncidentDesk desk, Refusals refusals, Scheduler scheduler) {
+        this.threads = scheduler.threads();
         this.desk = desk;
         this.refusals = refusals;
     }

@@ -2,6 +2,7 @@ package dev.siaga.incident.notice;
 
 import dev.siaga.adapter.notify.Couriers;
 import dev.siaga.adapter.notify.Sink;
+import dev.siaga.operator.Scheduler;
 import dev.siaga.rules.incident.Courier;
 import dev.siaga.rules.incident.Courier.Receipt;
 import jakarta.inject.Singleton;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -37,12 +37,13 @@ class Deliveries {
     private record Journey(Future<Receipt> receipt, long begun) {}
 
     private final Couriers couriers;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads;
     private final Map<String, Journey> underway = new ConcurrentHashMap<>();
     private final Map<String, Long> turns = new ConcurrentHashMap<>();
     private final Map<String, Semaphore> namespaces = new ConcurrentHashMap<>();
 
-    Deliveries(Couriers couriers) {
+    Deliveries(Couriers couriers, Scheduler scheduler) {
+        this.threads = scheduler.threads();
         this.couriers = couriers;
     }
 

@@ -1,5 +1,7 @@
 package dev.siaga.incident.notice;
 
+import dev.siaga.operator.Scheduler;
+import dev.siaga.operator.WorkQueue.Priority;
 import dev.siaga.rules.incident.Courier.Receipt;
 import dev.siaga.rules.incident.LevelChange;
 import dev.siaga.rules.incident.Notice;
@@ -10,8 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * Takes changes of an estate's readiness to whoever {@code siaga-notifications} says, again until each sink took or refused it; a later change
@@ -24,11 +24,12 @@ public class LevelPost {
 
     private final KubernetesClient client;
     private final Deliveries postman;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Scheduler scheduler;
     private final Map<String, LevelLines> estates = new ConcurrentHashMap<>();
     private final Map<String, Long> turns = new ConcurrentHashMap<>();
 
-    LevelPost(KubernetesClient client, Deliveries postman) {
+    LevelPost(KubernetesClient client, Deliveries postman, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.client = client;
         this.postman = postman;
     }
@@ -44,7 +45,7 @@ public class LevelPost {
         if (change.level() == SiagaLevel.NORMAL || last != null && last == turn) {
             return;
         }
-        threads.submit(() -> {
+        scheduler.submit(Priority.BACKGROUND, this, estate(change), () -> {
             if (Notifications.of(client, change.namespace()) instanceof Notifications.Usable who) {
                 change.recipients(who.routes()).stream()
                         .filter(sink -> who.forgetful().contains(sink) && change.concerns(sink, who.routes()))
@@ -59,7 +60,11 @@ public class LevelPost {
 
     private LevelLines lines(LevelChange first) {
         return new LevelLines(
-                estate(first), () -> Notifications.of(client, first.namespace()), this::send, threads, PAUSE);
+                estate(first),
+                () -> Notifications.of(client, first.namespace()),
+                this::send,
+                scheduler.threads(),
+                PAUSE);
     }
 
     private Receipt send(LevelChange change, String sink, Notifications.Usable who) {

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.notify.Sink;
+import dev.siaga.operator.QueueScheduler;
 import dev.siaga.rules.incident.Courier.Receipt;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DeliveriesTest {
     @Test
     void a_namespace_has_its_share_of_deliveries_and_holds_up_no_other() {
-        var deliveries = new Deliveries(null);
+        var deliveries = new Deliveries(null, new QueueScheduler(false));
         var begun = new AtomicInteger();
         var released = new CompletableFuture<Void>();
         Supplier<Sink> hanging = () -> {

@@ -9,6 +9,7 @@ import dev.siaga.adapter.notify.SinkAccess;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.incident.resource.FactsMapping;
 import dev.siaga.operator.Lead;
+import dev.siaga.operator.QueueScheduler;
 import dev.siaga.rules.incident.Courier;
 import dev.siaga.rules.incident.Courier.Receipt;
 import dev.siaga.rules.incident.Course;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class OutboxSenderTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
-    private final OutboxSender sender = new OutboxSender(new Deliveries(null), new Lead());
+    private final OutboxSender sender = new OutboxSender(new Deliveries(null, new QueueScheduler(false)), new Lead());
 
     @Test
     void who_could_not_be_told_while_the_file_was_broken_is_told_within_a_minute_of_its_mending() {
@@ -52,7 +53,7 @@ class OutboxSenderTest {
     void an_incident_that_claims_to_be_one_of_another_namespace_keeps_no_notice_of_it_back() {
         var started = new ArrayList<String>();
         var noting = new OutboxSender(
-                new Deliveries(null) {
+                new Deliveries(null, new QueueScheduler(false)) {
                     @Override
                     void start(String key, Supplier<Sink> sink, Function<Courier, Receipt> task) {
                         started.add(key);
