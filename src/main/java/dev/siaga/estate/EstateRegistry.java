@@ -5,12 +5,10 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Uids;
+import dev.siaga.operator.Watched;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.util.Collection;
@@ -19,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
@@ -43,8 +42,8 @@ public class EstateRegistry {
     /** The uid of the policy that was taken up under each name. The watch may hold the next one already. */
     private final Map<EstateKey, String> owners = new ConcurrentHashMap<>();
 
-    private SharedIndexInformer<FailoverPolicy> policies;
-    private SharedIndexInformer<CityCluster> cities;
+    private volatile Optional<Watched<FailoverPolicy>> policies = Optional.empty();
+    private volatile Optional<Watched<CityCluster>> cities = Optional.empty();
 
     public EstateRegistry(
             KubernetesClient client,
@@ -62,21 +61,23 @@ public class EstateRegistry {
     /** Blocks until both kinds are listed once, however long the API server takes: an operator that gave up would begin again no sooner. */
     public void start() {
         shards.start(this::refreshAll);
-        cities = listed(CityCluster.class);
-        policies = listed(FailoverPolicy.class);
-        policies.getStore()
-                .list()
-                .forEach(policy -> refreshAll(policy.getMetadata().getNamespace()));
+        cities = Optional.of(listed(CityCluster.class, this::changed));
+        policies = Optional.of(listed(FailoverPolicy.class, this::deleted));
+        policiesOfAllShards().forEach(this::changed);
     }
 
-    private <T extends HasMetadata> SharedIndexInformer<T> listed(Class<T> kind) {
-        SharedIndexInformer<T> informer = client.resources(kind)
-                .inAnyNamespace()
-                .runnableInformer(0)
-                .exceptionHandler((_, _) -> true)
-                .addEventHandler(new Changed<>());
-        informer.start().toCompletableFuture().join();
-        return informer;
+    private <T extends HasMetadata> Watched<T> listed(Class<T> kind, Consumer<T> deleted) {
+        return new Watched<>(client.resources(kind).inAnyNamespace(), Watched.handler(this::changed, deleted))
+                .awaitListed();
+    }
+
+    private void changed(HasMetadata object) {
+        refreshAll(object.getMetadata().getNamespace());
+    }
+
+    private void deleted(FailoverPolicy policy) {
+        forget(EstateKey.of(policy), policy.getMetadata().getUid());
+        changed(policy);
     }
 
     public City self() {
@@ -93,8 +94,7 @@ public class EstateRegistry {
 
     /** The one estate of a namespace that lists this city. */
     public Optional<EstateState> withCity(String namespace, City city) {
-        return Optional.ofNullable(policies).stream()
-                .flatMap(known -> in(known, namespace))
+        return in(policies, namespace)
                 .flatMap(policy -> find(EstateKey.of(policy)).stream())
                 .filter(e -> e.estate().cities().contains(city))
                 .findFirst();
@@ -107,8 +107,7 @@ public class EstateRegistry {
 
     /** The CityCluster of any city. */
     public Optional<CityCluster> cluster(EstateKey key, City city) {
-        return Optional.ofNullable(cities)
-                .map(known -> known.getStore().getByKey(Cache.namespaceKeyFunc(key.namespace(), city.name())));
+        return cities.flatMap(known -> known.find(key.namespace(), city.name()));
     }
 
     public Shards shards() {
@@ -130,9 +129,7 @@ public class EstateRegistry {
     }
 
     public List<FailoverPolicy> policiesOfAllShards() {
-        return Optional.ofNullable(policies)
-                .map(known -> known.getStore().list())
-                .orElse(List.of());
+        return policies.flatMap(Watched::all).orElse(List.of());
     }
 
     /** Why a policy can't be worked with: names the field and the remedy. */
@@ -143,8 +140,9 @@ public class EstateRegistry {
     /** Whether the policy of this name is another one here: one of the two was deleted, and a watch is behind. */
     public boolean knowsAnother(FailoverPolicy policy) {
         return otherOwner(policy).isPresent()
-                || Optional.ofNullable(policies)
-                        .map(known -> known.getStore().get(policy))
+                || policies.flatMap(known -> known.find(
+                                policy.getMetadata().getNamespace(),
+                                policy.getMetadata().getName()))
                         .filter(known -> Uids.differ(known, policy))
                         .isPresent();
     }
@@ -182,7 +180,7 @@ public class EstateRegistry {
 
     /** Both watches call this. If one read a policy before it had the lock, it could undo the other's newer one. */
     private synchronized void refreshAll(String namespace) {
-        if (policies != null) {
+        if (policies.isPresent()) {
             shards.update(
                     namespace,
                     in(policies, namespace).filter(policy -> !isSecond(policy)).findFirst());
@@ -281,7 +279,7 @@ public class EstateRegistry {
 
     /** Whether its namespace has an older policy, which counts in its place. */
     public boolean isSecond(FailoverPolicy policy) {
-        return policies != null && secondInNamespace(policy).isPresent();
+        return secondInNamespace(policy).isPresent();
     }
 
     /** A namespace is an estate's boundary; of two policies the older one counts. */
@@ -310,34 +308,7 @@ public class EstateRegistry {
     }
 
     /** Each change of any object asks for its neighbours, so they are found without going through all of them. */
-    private static <T extends HasMetadata> Stream<T> in(SharedIndexInformer<T> known, String namespace) {
-        return known.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace).stream();
-    }
-
-    private final class Changed<T extends HasMetadata> implements ResourceEventHandler<T> {
-        @Override
-        public void onAdd(T added) {
-            changed(added);
-        }
-
-        @Override
-        public void onUpdate(T before, T now) {
-            if (Uids.differ(before, now)) {
-                onDelete(before, true); // It was deleted and made again while the watch was interrupted.
-            }
-            changed(now);
-        }
-
-        @Override
-        public void onDelete(T deleted, boolean finalStateUnknown) {
-            if (deleted instanceof FailoverPolicy policy) {
-                forget(EstateKey.of(policy), policy.getMetadata().getUid());
-            }
-            changed(deleted);
-        }
-
-        private void changed(T object) {
-            refreshAll(object.getMetadata().getNamespace());
-        }
+    private static <T extends HasMetadata> Stream<T> in(Optional<Watched<T>> watch, String namespace) {
+        return watch.flatMap(known -> known.in(namespace)).orElse(List.of()).stream();
     }
 }

@@ -1,11 +1,10 @@
 package dev.siaga.fence;
 
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateState;
+import dev.siaga.operator.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import jakarta.inject.Singleton;
 
 /**
@@ -33,41 +32,18 @@ public class GuardWatch {
     }
 
     private <T extends HasMetadata> void watch(Informable<T> parts) {
-        parts.runnableInformer(0)
-                .exceptionHandler((_, _) -> true)
-                .addEventHandler(new Changed<>())
-                .start();
+        new Watched<>(parts, Watched.handler(this::changed, this::changed));
     }
 
-    private void changed(String name) {
+    private void changed(HasMetadata part) {
+        String name = part.getMetadata().getName();
         if (Guard.SHARED.contains(name)) {
             guard.sharedChanged();
             estates.all().forEach(estate -> estate.guard().changed());
         } else {
-            estates.all().forEach(estate -> changed(estate, name));
-        }
-    }
-
-    private static void changed(EstateState estate, String binding) {
-        if (binding.equals(estate.key().bindingName())) {
-            estate.guard().changed();
-        }
-    }
-
-    private final class Changed<T extends HasMetadata> implements ResourceEventHandler<T> {
-        @Override
-        public void onAdd(T added) {
-            changed(added.getMetadata().getName());
-        }
-
-        @Override
-        public void onUpdate(T before, T now) {
-            changed(now.getMetadata().getName());
-        }
-
-        @Override
-        public void onDelete(T deleted, boolean finalStateUnknown) {
-            changed(deleted.getMetadata().getName());
+            estates.all().stream()
+                    .filter(estate -> name.equals(estate.key().bindingName()))
+                    .forEach(estate -> estate.guard().changed());
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -25,6 +26,7 @@ public final class Watched<T extends HasMetadata> {
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final SharedIndexInformer<T> informer;
+    private final CompletableFuture<Void> listed = new CompletableFuture<>();
     private boolean stopped;
 
     private Watched(SharedIndexInformer<T> informer) {
@@ -45,11 +47,17 @@ public final class Watched<T extends HasMetadata> {
     }
 
     private synchronized CompletionStage<Void> begin() {
-        return stopped ? CompletableFuture.completedStage(null) : informer.start();
+        return stopped
+                ? CompletableFuture.completedStage(null)
+                : informer.start().thenRun(() -> listed.complete(null));
     }
 
     public Watched(Informable<T> objects) {
         this(objects.runnableInformer(0));
+    }
+
+    public Watched(Informable<T> objects, ResourceEventHandler<T> changes) {
+        this(objects.runnableInformer(0).addEventHandler(changes));
     }
 
     /** Of each object only so much is kept in memory. It needs its name, namespace and resource version. */
@@ -62,14 +70,47 @@ public final class Watched<T extends HasMetadata> {
         this(objects.runnableInformer(0).itemStore(new Trimmed<>(kept)).addEventHandler(changes));
     }
 
+    /** Each object that was added or changed is given to one consumer, and each that was deleted to the other. */
+    public static <T extends HasMetadata> ResourceEventHandler<T> handler(Consumer<T> stored, Consumer<T> deleted) {
+        return new ResourceEventHandler<>() {
+            @Override
+            public void onAdd(T added) {
+                stored.accept(added);
+            }
+
+            @Override
+            public void onUpdate(T before, T now) {
+                if (Uids.differ(before, now)) {
+                    deleted.accept(before); // It was deleted and made again while the watch was interrupted.
+                }
+                stored.accept(now);
+            }
+
+            @Override
+            public void onDelete(T last, boolean finalStateUnknown) {
+                deleted.accept(last);
+            }
+        };
+    }
+
+    /** Blocks for as long as the API server takes. It is only for the start of the operator. */
+    public Watched<T> awaitListed() {
+        listed.join();
+        return this;
+    }
+
+    public boolean isListed() {
+        return informer.hasSynced();
+    }
+
     /** All of them; empty until they were listed. */
     public Optional<List<T>> all() {
-        return informer.hasSynced() ? Optional.of(informer.getStore().list()) : Optional.empty();
+        return isListed() ? Optional.of(informer.getStore().list()) : Optional.empty();
     }
 
     /** Those of one namespace, found without going through all; empty until they were listed. */
     public Optional<List<T>> in(String namespace) {
-        return informer.hasSynced()
+        return isListed()
                 ? Optional.of(informer.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace))
                 : Optional.empty();
     }
@@ -77,6 +118,10 @@ public final class Watched<T extends HasMetadata> {
     /** The cluster-wide object of this name, if it is known. */
     public Optional<T> find(String name) {
         return Optional.ofNullable(informer.getStore().getByKey(name));
+    }
+
+    public Optional<T> find(String namespace, String name) {
+        return find(Cache.namespaceKeyFunc(namespace, name));
     }
 
     public synchronized void stop() {

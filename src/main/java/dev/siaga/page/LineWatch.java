@@ -1,77 +1,66 @@
 package dev.siaga.page;
 
+import dev.siaga.operator.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
-import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
  * Watches one kind and keeps of each object the line that the page shows, and no more: the objects themselves are many times as large, and the leading
  * replica's reconcilers hold them already. An object without a line isn't shown.
  */
-final class LineWatch<T extends HasMetadata, L> implements ResourceEventHandler<T> {
+final class LineWatch<T extends HasMetadata, L> {
     private static final Logger LOG = Logger.getLogger(LineWatch.class);
 
     private final Class<T> kind;
+    private final Supplier<T> fresh;
     private final Function<T, Optional<L>> line;
     private final Map<String, Map<String, L>> lines = new ConcurrentHashMap<>();
-    private Optional<SharedIndexInformer<T>> informer = Optional.empty();
+    private Optional<Watched<T>> watch = Optional.empty();
     private Runnable changed = () -> {};
 
-    LineWatch(Class<T> kind, Function<T, Optional<L>> line) {
+    LineWatch(Class<T> kind, Supplier<T> fresh, Function<T, Optional<L>> line) {
         this.kind = kind;
+        this.fresh = fresh;
         this.line = line;
     }
 
     void start(KubernetesClient client, Runnable told) {
         changed = told;
-        SharedIndexInformer<T> started = client.resources(kind)
-                .inAnyNamespace()
-                .runnableInformer(0)
-                .itemStore(new ReducedStateItemStore<>(
-                        ReducedStateItemStore.NAME_KEY_STATE, kind, client.getKubernetesSerialization()))
-                .removeNamespaceIndex()
-                .exceptionHandler((_, _) -> true)
-                .addEventHandler(this);
-        started.start();
-        informer = Optional.of(started);
+        watch = Optional.of(new Watched<>(
+                client.resources(kind).inAnyNamespace(), this::identity, Watched.handler(this::keep, this::drop)));
+    }
+
+    private T identity(T object) {
+        T kept = fresh.get();
+        kept.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(object.getMetadata().getNamespace())
+                .withName(object.getMetadata().getName())
+                .withUid(object.getMetadata().getUid())
+                .withResourceVersion(object.getMetadata().getResourceVersion())
+                .build());
+        return kept;
     }
 
     void stop() {
-        informer.ifPresent(SharedIndexInformer::stop);
+        watch.ifPresent(Watched::stop);
     }
 
     boolean settled() {
-        return informer.filter(SharedIndexInformer::hasSynced).isPresent();
+        return watch.filter(Watched::isListed).isPresent();
     }
 
     Collection<L> in(String namespace) {
         return List.copyOf(lines.getOrDefault(namespace, Map.of()).values());
-    }
-
-    @Override
-    public void onAdd(T added) {
-        keep(added);
-    }
-
-    @Override
-    public void onUpdate(T before, T now) {
-        keep(now);
-    }
-
-    @Override
-    public void onDelete(T deleted, boolean finalStateUnknown) {
-        drop(deleted);
-        changed.run();
     }
 
     private void keep(T object) {
@@ -99,5 +88,6 @@ final class LineWatch<T extends HasMetadata, L> implements ResourceEventHandler<
             known.remove(object.getMetadata().getName());
             return known.isEmpty() ? null : known;
         });
+        changed.run();
     }
 }

@@ -13,8 +13,10 @@ import java.util.List;
 @Singleton
 class Watches {
     private final KubernetesClient client;
-    private final LineWatch<Incident, IncidentLine> incidents = new LineWatch<>(Incident.class, Lines::incident);
-    private final LineWatch<ServiceSLO, BudgetLine> budgets = new LineWatch<>(ServiceSLO.class, Lines::budget);
+    private final LineWatch<Incident, IncidentLine> incidents =
+            new LineWatch<>(Incident.class, Incident::new, Lines::incident);
+    private final LineWatch<ServiceSLO, BudgetLine> budgets =
+            new LineWatch<>(ServiceSLO.class, ServiceSLO::new, Lines::budget);
 
     Watches(KubernetesClient client) {
         this.client = client;
