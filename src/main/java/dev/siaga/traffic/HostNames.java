@@ -2,86 +2,83 @@ package dev.siaga.traffic;
 
 import dev.siaga.adapter.wire.DnsCache;
 import dev.siaga.estate.TrafficPlan.Address;
-import dev.siaga.traffic.HostName.Known;
-import dev.siaga.traffic.HostName.Resolver;
+import io.netty.util.NetUtil;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
-/** The IP addresses behind what the manifests name: an EndpointSlice takes nothing else, and cloud load balancers have only a name. Nobody waits for an answer. */
+/** The IP addresses of a host that an EndpointSlice can take. Cloud load balancers have only a name. Nothing here waits for DNS. */
 @Singleton
 public class HostNames {
-    /** Of the system's own: a lookup holds on to its thread, and virtual ones would wait for each other. */
-    private static final int THREADS = 16;
-
-    private final Resolver resolver;
-    private final Executor threads;
-    private final LongSupplier nanoTime;
-    private final Map<String, HostName> names = new ConcurrentHashMap<>();
+    private final DnsCache dns;
 
     @Inject
     HostNames() {
-        this(DnsCache.SYSTEM::lookUp, threads(), System::nanoTime);
+        this(DnsCache.SYSTEM);
     }
 
-    HostNames(Resolver resolver, Executor threads, LongSupplier nanoTime) {
-        this.resolver = resolver;
-        this.threads = threads;
-        this.nanoTime = nanoTime;
+    HostNames(DnsCache dns) {
+        this.dns = dns;
     }
 
-    private static Executor threads() {
-        var threads = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                30,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().daemon().name("host-names-", 0).factory());
-        threads.allowCoreThreadTimeOut(true);
-        return threads;
-    }
-
-    /** Where this leads as far as is known; nowhere while nobody has answered. */
+    /** Empty until DNS has answered. */
     List<Address> behind(Address address) {
-        return known(address.host()).addresses().stream()
+        return usable(address.host()).stream()
                 .map(ip -> new Address(ip, address.port(), address.place()))
                 .toList();
     }
 
-    /** What is wrong with a host: for a human. */
+    /** What is wrong with a host, for a human. */
     Optional<String> trouble(String host) {
-        return known(host).trouble();
+        return cause(host).map(why -> host + ": " + why);
     }
 
-    private Known known(String host) {
-        HostName name = names.get(host);
-        return name == null ? literal(host).orElseGet(() -> begun(host).look()) : name.look();
-    }
-
-    private HostName begun(String host) {
-        names.values().removeIf(name -> !name.wanted());
-        return names.computeIfAbsent(host, name -> new HostName(name, resolver, threads, nanoTime));
-    }
-
-    private static Optional<Known> literal(String host) {
-        try {
-            return Optional.of(HostName.judged(host, InetAddress.ofLiteral(host)));
-        } catch (IllegalArgumentException _) {
-            return host.contains(":")
-                    ? Optional.of(new Known(
-                            List.of(),
-                            Optional.of(host + " is neither a name nor an IP address: a port has a field of its own")))
-                    : Optional.empty();
+    private Optional<String> cause(String host) {
+        if (hasPort(host)) {
+            return Optional.of("this is neither a name nor an IP address; a port has a field of its own");
         }
+        String failed = "this cluster's resolver finds no address for it";
+        return switch (dns.state(host)) {
+            case UNRESOLVED -> Optional.of(failed);
+            case STALE ->
+                Optional.of(
+                        failed + "; until then its last known addresses are used: " + String.join(", ", usable(host)));
+            case LITERAL, PENDING, RESOLVED ->
+                addresses(host)
+                        .filter(address -> !isUsable(address))
+                        .findFirst()
+                        .map(address -> "no Service may route to a loopback, link-local or multicast address, such as "
+                                + NetUtil.toAddressString(address));
+        };
+    }
+
+    /** Sorted, because a resolver gives them in a new order each time. */
+    private List<String> usable(String host) {
+        return addresses(host)
+                .filter(HostNames::isUsable)
+                .map(NetUtil::toAddressString)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Stream<InetAddress> addresses(String host) {
+        return hasPort(host) ? Stream.empty() : dns.addresses(host, Duration.ZERO).stream();
+    }
+
+    private static boolean hasPort(String host) {
+        return host.contains(":") && !NetUtil.isValidIpV6Address(host);
+    }
+
+    /** An API server refuses a whole EndpointSlice that has one of the others. */
+    private static boolean isUsable(InetAddress address) {
+        return !address.isAnyLocalAddress()
+                && !address.isLoopbackAddress()
+                && !address.isLinkLocalAddress()
+                && !address.isMulticastAddress();
     }
 }

@@ -3,6 +3,7 @@ package dev.siaga.traffic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.wire.DnsCache;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.estate.TrafficPlan.Address;
 import java.net.InetAddress;
@@ -25,7 +26,7 @@ class HostNamesTest {
     private final Map<String, List<String>> zone = new HashMap<>();
     private final Deque<Runnable> lookups = new ArrayDeque<>();
     private long now;
-    private final HostNames names = new HostNames(this::lookUp, lookups::add, () -> now);
+    private final HostNames names = new HostNames(new DnsCache(this::lookUp, () -> now, lookups::add));
 
     @Test
     void who_asks_never_waits_and_has_the_answer_the_next_time() {
@@ -80,11 +81,11 @@ class HostNamesTest {
     @Test
     void a_resolver_that_says_nothing_is_told_and_asked_no_second_question() {
         behind(BANDUNG);
-        later(4);
+        later(3);
         assertEquals(Optional.empty(), names.trouble(BANDUNG));
         later(1);
 
-        assertTrue(names.trouble(BANDUNG).orElseThrow().contains("no resolver of this cluster answers"));
+        assertTrue(names.trouble(BANDUNG).orElseThrow().contains("finds no address"));
         assertEquals(1, lookups.size());
     }
 

@@ -1,5 +1,6 @@
 package dev.siaga.traffic;
 
+import dev.siaga.adapter.wire.DnsCache;
 import dev.siaga.app.OperatorCity;
 import dev.siaga.app.SampleEstate;
 import dev.siaga.estate.EstateKey;
@@ -77,7 +78,7 @@ abstract class SliceScenario {
     }
 
     HostNames names() {
-        return new HostNames(this::lookUp, Runnable::run, System::nanoTime);
+        return new HostNames(new DnsCache(this::lookUp, System::nanoTime, Runnable::run));
     }
 
     private InetAddress[] lookUp(String host) throws UnknownHostException {

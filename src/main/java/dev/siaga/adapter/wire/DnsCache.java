@@ -28,7 +28,7 @@ public final class DnsCache {
     /** A working DNS answers within this time. After it, callers go on with the last known addresses. */
     private static final Duration REFRESH = Duration.ofMillis(200);
 
-    static final Duration FRESH = Duration.ofSeconds(10);
+    static final Duration FRESH = Duration.ofSeconds(5);
     static final Duration RETRY = Duration.ofSeconds(1);
 
     /** A lookup that takes longer counts as failed, before the system's resolver gives up. */
@@ -41,7 +41,7 @@ public final class DnsCache {
 
     /** Asks the system, and blocks. */
     @FunctionalInterface
-    interface Resolver {
+    public interface Resolver {
         InetAddress[] lookUp(String host) throws UnknownHostException;
     }
 
@@ -57,13 +57,13 @@ public final class DnsCache {
         this.nanoTime = nanoTime;
     }
 
-    void use(Resolver other) {
-        resolver = other;
+    public DnsCache(Resolver resolver, LongSupplier nanoTime, Executor threads) {
+        this(resolver, nanoTime);
+        this.threads = threads;
     }
 
-    /** Asks DNS now and blocks, for a caller that keeps the answers itself. */
-    public InetAddress[] lookUp(String host) throws UnknownHostException {
-        return resolver.lookUp(host);
+    void use(Resolver other) {
+        resolver = other;
     }
 
     /** The addresses of a name, or the address that the text is. Empty if the name has never had any. */
@@ -187,7 +187,7 @@ public final class DnsCache {
             try {
                 last = List.of(resolver.lookUp(host));
                 failed = false;
-            } catch (UnknownHostException _) {
+            } catch (UnknownHostException | RuntimeException _) {
                 failed = true;
             } finally {
                 ended.countDown();
