@@ -21,7 +21,7 @@ public record NamedSecrets(KubernetesClient client, String namespace, Purpose pu
     public static final class Unreadable extends RuntimeException {
         private final boolean gone;
 
-        private Unreadable(String message, boolean gone) {
+        Unreadable(String message, boolean gone) {
             super(message, null, false, false);
             this.gone = gone;
         }

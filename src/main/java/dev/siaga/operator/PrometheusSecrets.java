@@ -6,15 +6,12 @@ import dev.siaga.api.v1alpha1.ServiceSLOSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Singleton;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** How Prometheus lets us in: what the Secrets hold that a manifest names, read again every minute. */
 @Singleton
 public class PrometheusSecrets {
-    private static final long KNOWN_FOR = Duration.ofMinutes(1).toNanos();
 
     /** A way in, or the Secret or key that is missing for it. */
     public sealed interface Access {
@@ -26,10 +23,8 @@ public class PrometheusSecrets {
     /** {@code authority}: only that is read of it. */
     private record Name(String namespace, String name, boolean authority) {}
 
-    private record Known(Map<String, String> data, long readAt) {}
-
     private final KubernetesClient client;
-    private final Map<Name, Known> secrets = new ConcurrentHashMap<>();
+    private final SecretCache<Name, Map<String, String>> secrets = new SecretCache<>(System::nanoTime);
 
     public PrometheusSecrets(KubernetesClient client) {
         this.client = client;
@@ -58,28 +53,9 @@ public class PrometheusSecrets {
     }
 
     private String value(Name name, String key) {
-        return NamedSecrets.text(name.name(), read(name), key);
-    }
-
-    private Map<String, String> read(Name name) {
-        Known known = secrets.get(name);
-        if (known == null || System.nanoTime() - known.readAt() > KNOWN_FOR) {
-            known = new Known(fetch(name, known), System.nanoTime());
-            secrets.put(name, known);
-        }
-        return known.data();
-    }
-
-    /** A Secret that can't be read now is no reason to forget what it held a minute ago. */
-    private Map<String, String> fetch(Name name, Known known) {
-        try {
-            NamedSecrets secrets = new NamedSecrets(client, name.namespace(), Purpose.PROMETHEUS);
-            return name.authority() ? secrets.authority(name.name()) : secrets.texts(name.name());
-        } catch (NamedSecrets.Unreadable e) {
-            if (known == null || e.gone()) {
-                throw e;
-            }
-            return known.data();
-        }
+        NamedSecrets named = new NamedSecrets(client, name.namespace(), Purpose.PROMETHEUS);
+        Map<String, String> texts =
+                secrets.get(name, () -> name.authority() ? named.authority(name.name()) : named.texts(name.name()));
+        return NamedSecrets.text(name.name(), texts, key);
     }
 }

@@ -120,8 +120,8 @@ public class FailoverLoop {
         Step last = steps.getLast();
         estate.schedule().decided(last.decision(), last.seen().succeeds() || HistoryRecorder.awaitsFirstCommit(estate));
         memory.of(estate).awaitsOtherCity = last.awaitsOtherCity();
-// The trigger may not have seen this state. It must notice a return to the one that it saw last.
-memory.of(estate).summary.set(EstateSummary.of(estate, last.seen(), last.decision(), false));
+        // The trigger may not have seen this state. It must notice a return to the one that it saw last.
+        memory.of(estate).summary.set(EstateSummary.of(estate, last.seen(), last.decision(), false));
         routeTraffic.run();
         scheduler.submit(
                 Priority.BACKGROUND,

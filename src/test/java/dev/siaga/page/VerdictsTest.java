@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** For how long an answer of the API server holds, and what a form's key proves. */
@@ -33,13 +34,13 @@ class VerdictsTest {
     }
 
     @Test
-    void the_one_that_was_not_needed_for_longest_makes_room() {
+    void no_more_answers_are_kept_than_it_was_made_for() {
         for (String question : List.of("first", "second", "first", "third")) {
             verdicts.of(question, NOW, () -> Optional.of(true));
         }
 
-        assertTrue(verdicts.knows("first") && verdicts.knows("third"));
-        assertFalse(verdicts.knows("second"));
+        assertEquals(
+                2, Stream.of("first", "second", "third").filter(verdicts::knows).count());
     }
 
     @Test

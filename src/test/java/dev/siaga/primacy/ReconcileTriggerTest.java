@@ -35,9 +35,14 @@ class ReconcileTriggerTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final FailoverLoop loop = new FailoverLoop(
             FailoverDecider::evaluate,
-            (_, _) -> Outcome.DONE, null, new HistoryRecorder(null, null) { @Override void record(EstateState state) {
-// There is no quorum to write to.
-} },
+            (_, _) -> Outcome.DONE,
+            null,
+            new HistoryRecorder(null, null) {
+                @Override
+                void record(EstateState state) {
+                    // There is no quorum to write to.
+                }
+            },
             new QueueScheduler(false),
             new Refusals(meters));
     private final ReconcileTrigger trigger = new ReconcileTrigger(loop, new Lead(), new PrimacyMetrics(meters));
@@ -126,14 +131,14 @@ class ReconcileTriggerTest {
     }
 
     @Test
-void a_return_to_what_was_seen_before_the_last_run_is_a_change() {
-looked(100, "10.0.0.2", Member.Role.PRIMARY);
-assertEquals(1, loop.run(estate, () -> {}).steps().size());
-looked(100, "10.0.0.1", Member.Role.PRIMARY);
-assertTrue(changed(estate));
-}
+    void a_return_to_what_was_seen_before_the_last_run_is_a_change() {
+        looked(100, "10.0.0.2", Member.Role.PRIMARY);
+        assertEquals(1, loop.run(estate, () -> {}).steps().size());
+        looked(100, "10.0.0.1", Member.Role.PRIMARY);
+        assertTrue(changed(estate));
+    }
 
-/** The successor goes on following, and from now on each moment counts. */
+    /** The successor goes on following, and from now on each moment counts. */
     @Test
     void so_is_a_planned_move_that_has_begun() {
         EstateState bandung = GivenEstate.of(GivenEstate.KEY, BANDUNG);

@@ -1,11 +1,11 @@
 package dev.siaga.adapter.wire;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -17,32 +17,26 @@ import java.util.function.LongSupplier;
  * @param <C> the client
  */
 public final class KeptClients<W, C> {
-    private static final int FEW = 16;
-    private static final float LOAD = 0.75f;
     /** Longer than any request takes, and than the time between two looks or evaluations. */
     private static final Duration IN_USE = Duration.ofMinutes(5);
 
-    private record Used<C>(C client, long at) {}
-
-    private final SequencedMap<W, Used<C>> clients = new LinkedHashMap<>(FEW, LOAD, true);
-    private final LongSupplier nanoTime;
+    private final Cache<W, C> clients;
 
     public KeptClients() {
         this(System::nanoTime);
     }
 
     KeptClients(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
+        clients = Caffeine.newBuilder()
+                .ticker(nanoTime::getAsLong)
+                .expireAfterAccess(IN_USE)
+                .executor(Runnable::run)
+                .<W, C>removalListener((_, client, _) -> close(client))
+                .build();
     }
 
-    public synchronized C by(W way, Function<W, C> build) {
-        long now = nanoTime.getAsLong();
-        Used<C> used =
-                clients.compute(way, (_, last) -> new Used<>(last == null ? build.apply(way) : last.client(), now));
-        while (clients.size() > FEW && now - clients.firstEntry().getValue().at() > IN_USE.toNanos()) {
-            close(clients.pollFirstEntry().getValue().client());
-        }
-        return used.client();
+    public C by(W way, Function<W, C> build) {
+        return clients.get(way, build);
     }
 
     private void close(C client) {
