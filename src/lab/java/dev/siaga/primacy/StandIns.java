@@ -11,6 +11,7 @@ import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.GivenShards;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.fence.AdmissionManifest;
@@ -248,12 +249,12 @@ final class StandIns {
         }
 
         @Override
-        public Optional<String> deleteOld(EstateState estate, Instant olderThan) {
+        public Optional<String> deleteOld(EstateView estate, Instant olderThan) {
             return api.deleteOld(olderThan);
         }
 
         @Override
-        public Optional<String> replace(EstateState estate, String member) {
+        public Optional<String> replace(EstateView estate, String member) {
             api.replace(member);
             return Optional.empty();
         }

@@ -3,7 +3,7 @@ package dev.siaga.citycluster;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.operator.AppliedCondition;
 import dev.siaga.operator.OwnEvents;
 import dev.siaga.operator.Refusals;
@@ -77,7 +77,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
 
     @Override
     protected UpdateControl<CityCluster> follow(CityCluster city, Context<CityCluster> context) {
-        if (estateOf(city).filter(EstateState::isStarting).isPresent()) {
+        if (estateOf(city).filter(EstateView::isStarting).isPresent()) {
             return UpdateControl.<CityCluster>noUpdate().rescheduleAfter(SOON);
         }
         Duration again = city.getStatus() != null && apart(city.getStatus()) ? LATER : AGAIN;
@@ -90,7 +90,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
         return estateOf(city).map(estate -> seen(city, name, estate)).orElseGet(() -> unlisted(city));
     }
 
-    private Optional<EstateState> estateOf(CityCluster city) {
+    private Optional<EstateView> estateOf(CityCluster city) {
         return estates.withCity(
                 city.getMetadata().getNamespace(), new City(city.getMetadata().getName()));
     }
@@ -116,7 +116,7 @@ public class CityClusterReconciler extends SteadyReconciler<CityClusterStatus, C
         costs.forget(city.getMetadata().getNamespace(), name);
     }
 
-    private CityClusterStatus seen(CityCluster city, City name, EstateState estate) {
+    private CityClusterStatus seen(CityCluster city, City name, EstateView estate) {
         Instant now = Instant.now();
         boolean own = name.equals(estate.self());
         CityPlacement.Report placed = own ? placement.follow(city, estate, now) : CityPlacement.Report.NONE;

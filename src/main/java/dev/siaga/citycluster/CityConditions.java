@@ -2,7 +2,7 @@ package dev.siaga.citycluster;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.ReplicationView;
 import dev.siaga.operator.Conditions;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -65,7 +65,7 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
         return types;
     }
 
-    static CityConditions of(CityCluster city, Heartbeat heartbeat, EstateState estate) {
+    static CityConditions of(CityCluster city, Heartbeat heartbeat, EstateView estate) {
         City name = heartbeat.city();
         CityFindings found = name.equals(estate.self())
                 ? estate.findings()
@@ -89,7 +89,7 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
         return new CityConditions(all, replication.lag(), found);
     }
 
-    private static Finding survivable(Finding load, City name, EstateState estate) {
+    private static Finding survivable(Finding load, City name, EstateView estate) {
         Map<String, OptionalDouble> others = new HashMap<>();
         estate.estate().cities().stream()
                 .filter(city -> !city.equals(name))
@@ -101,7 +101,7 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
     }
 
     /** Empty for a city that is not heard of. */
-    static Optional<CityTraffic> traffic(EstateState estate, City city) {
+    static Optional<CityTraffic> traffic(EstateView estate, City city) {
         return city.equals(estate.self())
                 ? Optional.of(estate.health().traffic())
                 : Optional.ofNullable(estate.reading().traffic().get(city));

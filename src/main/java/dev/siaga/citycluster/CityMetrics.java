@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.estate.CapacityMapping;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.words.City;
 import io.micrometer.core.instrument.Gauge;
@@ -31,7 +31,7 @@ class CityMetrics {
         this.registry = registry;
     }
 
-    void update(CityCluster city, EstateState estate, CityClusterStatus shown) {
+    void update(CityCluster city, EstateView estate, CityClusterStatus shown) {
         City name = new City(city.getMetadata().getName());
         set(
                 new Series(estate.key(), name, "siaga.city.requests.per.second"),
@@ -65,7 +65,7 @@ class CityMetrics {
         });
     }
 
-    private static OptionalDouble line(CityCluster city, EstateState estate, City name) {
+    private static OptionalDouble line(CityCluster city, EstateView estate, City name) {
         return Optional.ofNullable(city.getSpec().capacity())
                 .map(c -> CapacityMapping.of(
                         c, CityConditions.traffic(estate, name).orElse(CityTraffic.UNKNOWN)))
@@ -73,7 +73,7 @@ class CityMetrics {
                 .orElse(OptionalDouble.empty());
     }
 
-    private static boolean holds(EstateState estate, City city) {
+    private static boolean holds(EstateView estate, City city) {
         return estate.reading().holder().filter(h -> h.city().equals(city)).isPresent();
     }
 

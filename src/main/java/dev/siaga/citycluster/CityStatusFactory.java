@@ -3,7 +3,7 @@ package dev.siaga.citycluster;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityClusterStatus.Way;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.DurationText;
 import dev.siaga.placement.CityPlacement;
@@ -33,7 +33,7 @@ final class CityStatusFactory {
     static CityClusterStatus of(
             CityCluster city,
             City name,
-            EstateState estate,
+            EstateView estate,
             CityPlacement.Report placed,
             ServiceStatuses services,
             Instant now) {
@@ -82,7 +82,7 @@ final class CityStatusFactory {
     private static CityClusterStatus heard(
             CityCluster city,
             Heartbeat b,
-            EstateState estate,
+            EstateView estate,
             CityPlacement.Report placed,
             ServiceStatuses services,
             Instant now) {
@@ -179,7 +179,7 @@ final class CityStatusFactory {
         return all.isEmpty() ? null : all;
     }
 
-    private static String permitUntil(Heartbeat b, EstateState estate) {
+    private static String permitUntil(Heartbeat b, EstateView estate) {
         return b.city().equals(estate.self()) && estate.permit() instanceof Permit.Primary p
                 ? p.until().truncatedTo(ChronoUnit.SECONDS).toString()
                 : null;

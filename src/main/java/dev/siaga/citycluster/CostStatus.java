@@ -2,7 +2,7 @@ package dev.siaga.citycluster;
 
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityClusterStatus.ServiceCost;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.watch.Costs;
 import dev.siaga.rules.watch.DayCosts;
 import java.math.BigDecimal;
@@ -16,11 +16,11 @@ final class CostStatus {
     private CostStatus() {}
 
     /** Null while nobody knows them. */
-    static CityClusterStatus.Costs of(Optional<Costs> told, EstateState estate) {
+    static CityClusterStatus.Costs of(Optional<Costs> told, EstateView estate) {
         return told.flatMap(Costs::day).map(day -> of(day, estate)).orElse(null);
     }
 
-    private static CityClusterStatus.Costs of(DayCosts day, EstateState estate) {
+    private static CityClusterStatus.Costs of(DayCosts day, EstateView estate) {
         int others = estate.estate().cities().size() - 1;
         return new CityClusterStatus.Costs(
                 day.currency(),

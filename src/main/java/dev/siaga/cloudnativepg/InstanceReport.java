@@ -4,7 +4,7 @@ import dev.siaga.adapter.cloudnativepg.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
 import dev.siaga.city.Containers;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Permit;
@@ -37,7 +37,7 @@ record InstanceReport(Member member, Optional<AgentStatus> status, Duration skew
     }
 
     /** @param cluster as it was read before the instance was asked; empty if it couldn't be read */
-    static Member member(EstateState estate, Optional<ClusterState> cluster, Pod pod, AgentStatus status) {
+    static Member member(EstateView estate, Optional<ClusterState> cluster, Pod pod, AgentStatus status) {
         String name = pod.getMetadata().getName();
         Member.Role role = role(estate, cluster, pod, status);
         boolean diverged = status.standby()
@@ -66,7 +66,7 @@ record InstanceReport(Member member, Optional<AgentStatus> status, Duration skew
                 .orElseGet(() -> stopped(pod, status, role == Member.Role.PROMOTING ? Member.Role.PRIMARY : role));
     }
 
-    private static Member.Role role(EstateState estate, Optional<ClusterState> cluster, Pod pod, AgentStatus status) {
+    private static Member.Role role(EstateView estate, Optional<ClusterState> cluster, Pod pod, AgentStatus status) {
         if (status.running().map(database -> database.standby().isEmpty()).orElse(!status.standby())) {
             return Member.Role.PRIMARY;
         }
@@ -86,7 +86,7 @@ record InstanceReport(Member member, Optional<AgentStatus> status, Duration skew
     }
 
     /** An instance manager that ran while the permit was valid may have taken the Lease, and can promote without asking again. */
-    private static boolean mayHoldLease(EstateState estate, Pod pod) {
+    private static boolean mayHoldLease(EstateView estate, Pod pod) {
         return estate.permit() instanceof Permit.Primary permit
                 && permit.member()
                         .filter(only -> !only.equals(pod.getMetadata().getName()))

@@ -51,7 +51,7 @@ public final class VolumeCopies {
         if (retained(claim)) {
             String volume = claim.getSpec().getVolumeName();
             if (make
-                    && estate.health().storage().copies().stream()
+                    && estate.keptCopies().stream()
                             .noneMatch(copy -> copy.name().equals(volume))) {
                 note(estate, KeptCopy.VOLUME, volume, member, estate.clock().now(), Optional.empty());
             }
@@ -162,7 +162,7 @@ public final class VolumeCopies {
 
     /** Deletes the snapshots that have expired, and forgets each copy that is gone. The guards remove their WAL themselves. */
     public void expire(EstateState estate) {
-        for (KeptCopy copy : estate.health().storage().copies()) {
+        for (KeptCopy copy : estate.keptCopies()) {
             boolean expired = copy.expiresAt() != null
                     && Instant.parse(copy.expiresAt()).isBefore(estate.clock().now());
             if (expired && copy.kind().equals(KeptCopy.SNAPSHOT)) {

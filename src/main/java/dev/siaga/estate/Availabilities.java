@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class Availabilities {
     private Availabilities() {}
 
-    public static Availability of(EstateState estate, Snapshot seen) {
+    public static Availability of(EstateView estate, Snapshot seen) {
         return AvailabilityCheck.of(
                 seen,
                 estate.reading().findings().entrySet().stream()
@@ -34,7 +34,7 @@ public final class Availabilities {
     }
 
     public static EstateSummary summary(
-            EstateState estate, Snapshot seen, List<IncidentElsewhere> incidents, List<String> unknownIn) {
+            EstateView estate, Snapshot seen, List<IncidentElsewhere> incidents, List<String> unknownIn) {
         Availability now = of(estate, seen);
         return new EstateSummary(
                 seen.self().name(),

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * What this replica knows of its own city beside the database: where its members are, which of its services work, how loaded it is, what was found about its
  * backups and reports. Each field has one writer. It is told to the other cities with the beacon; empty until it was looked at.
  */
-public final class CityHealth {
+public final class CityHealth implements EstateView.Health {
     private final StorageState storage = new StorageState();
     private volatile Optional<Placement> placement = Optional.empty();
     private volatile Map<String, Serving> services = Map.of();
@@ -54,7 +54,7 @@ public final class CityHealth {
     private volatile Optional<Lsn> walFrom = Optional.empty();
     private volatile Optional<Boolean> witnessAnswers = Optional.empty();
 
-    /** Empty if the estate has no witness, or if that isn't known. */
+    @Override
     public Optional<Boolean> witnessAnswers() {
         return witnessAnswers;
     }
@@ -104,7 +104,7 @@ public final class CityHealth {
         return engineFault;
     }
 
-    /** Where this city's members are; empty until they were looked at. */
+    @Override
     public Optional<Placement> placement() {
         return placement;
     }
@@ -141,6 +141,7 @@ public final class CityHealth {
         scaled = seen;
     }
 
+    @Override
     public Optional<Finding> scaled() {
         return scaled;
     }
@@ -211,7 +212,7 @@ public final class CityHealth {
                 false);
     }
 
-    /** What this city tells the others of its users. */
+    @Override
     public CityTraffic traffic() {
         return new CityTraffic(services, requestsPerSecond, spare, answered, rooms, sentTo);
     }

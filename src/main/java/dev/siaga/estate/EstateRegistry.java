@@ -93,10 +93,11 @@ public class EstateRegistry {
     }
 
     /** The one estate of a namespace that lists this city. */
-    public Optional<EstateState> withCity(String namespace, City city) {
+    public Optional<EstateView> withCity(String namespace, City city) {
         return in(policies, namespace)
                 .flatMap(policy -> find(EstateKey.of(policy)).stream())
                 .filter(e -> e.estate().cities().contains(city))
+                .map(EstateView.class::cast)
                 .findFirst();
     }
 

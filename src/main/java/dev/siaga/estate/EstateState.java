@@ -1,11 +1,14 @@
 package dev.siaga.estate;
 
 import dev.siaga.adapter.etcd.Revision;
+import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.failover.fencing.BrokenFence;
 import dev.siaga.rules.failover.fencing.FenceCheck;
 import dev.siaga.rules.failover.fencing.FreezeProtection;
+import dev.siaga.rules.failover.level.AlertLevel;
+import dev.siaga.rules.failover.level.DebouncedAlertLevel;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Member;
@@ -19,34 +22,36 @@ import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What this replica knows of one estate right now. Each field has one writer (observer, quorum reader, keeper, registry, reconciler);
- * readers take a {@link Snapshot} or a {@link Heartbeat}, which shows all of one look and nothing of the next. Nothing here outlives the process but the highest epoch and the quorum's ID, which the policy's status keeps.
+ * What this replica knows of one estate. Each fact has one writer: the poller, the quorum reader, the renewer, the registry
+ * or the control loop. All others get an {@link EstateView}. Only the highest epoch and the quorum's ID outlive the
+ * process, in the policy's status.
  */
-public final class EstateState {
+public final class EstateState implements EstateView {
     private final EstateKey key;
     private final City self;
     private final OperatorClock clock;
     private volatile EstateMapping.Mapped.Usable manifests;
     private final PermitSight permit;
-    private final CityHealth affairs = new CityHealth();
+    private final CityHealth health = new CityHealth();
     private final HighestEpoch highest = new HighestEpoch();
-    private final ReadinessSight readiness = new ReadinessSight();
+    private volatile Optional<DebouncedAlertLevel> reportedLevel = Optional.empty();
     private volatile boolean stopped;
     private final PositionHistory positions;
     private final PolledPositions polled = new PolledPositions();
     private final TimelineSight timeline;
-    private final MemberTracker seen;
+    private final MemberTracker members;
     private final PollSchedule schedule;
-    private final QuorumCache sight;
+    private final QuorumCache quorum;
     private final GuardSight guard;
     private final LastReign lastReign = new LastReign();
     private final Downtime downtime;
-    private final PeerLatency ways = new PeerLatency();
-    private final ReplicationTracker streams;
+    private final PeerLatency peers = new PeerLatency();
+    private final ReplicationTracker replication;
     private final EstateMemory memory = new EstateMemory();
 
     public EstateState(EstateKey key, City self, EstateMapping.Mapped.Usable manifests, OperatorClock clock) {
@@ -57,66 +62,75 @@ public final class EstateState {
         this.permit = new PermitSight(clock);
         this.positions = new PositionHistory(clock::nanoTime);
         this.timeline = new TimelineSight(clock::nanoTime);
-        this.seen = new MemberTracker(clock);
-        this.schedule = new PollSchedule(clock, seen);
-        this.sight = new QuorumCache(clock);
+        this.members = new MemberTracker(clock);
+        this.schedule = new PollSchedule(clock, members);
+        this.quorum = new QuorumCache(clock);
         this.guard = new GuardSight(clock);
         this.downtime = new Downtime(clock::nanoTime);
-        this.streams = new ReplicationTracker(clock);
+        this.replication = new ReplicationTracker(clock);
     }
 
+    @Override
     public OperatorClock clock() {
         return clock;
     }
 
+    @Override
     public EstateKey key() {
         return key;
     }
 
+    @Override
     public City self() {
         return self;
     }
 
+    @Override
     public Estate estate() {
         return manifests.estate();
     }
 
-    /** With the members that the guard was set for, whatever the CityCluster says since. */
+    @Override
     public LocalCity local() {
         return guard.guarded(manifests.local());
     }
 
-    /** What of the manifests isn't taken, with the remedy. */
+    @Override
     public Optional<String> refused() {
         return guard.refusedScope(key, self, manifests.local());
     }
 
-    /** What is to be known of this city's users. */
+    @Override
     public TrafficPlan plan() {
         return manifests.traffic();
     }
 
+    @Override
     public Observation observation() {
-        return seen.observation();
+        return members.observation();
     }
 
+    @Override
     public QuorumReading reading() {
-        return sight.reading();
+        return quorum.reading();
     }
 
+    @Override
     public QuorumCache quorum() {
-        return sight;
+        return quorum;
     }
 
-    /** The cluster ID that the status is to have, given what it has. Where no epoch is known yet, no quorum can have forgotten one. */
+    @Override
     public Optional<String> quorumID(Optional<String> recorded) {
-        return highestEpoch() == 0 ? recorded : sight.recordable(recorded);
+        return highestEpoch() == 0 ? recorded : quorum.recordable(recorded);
     }
 
+    @Override
     public Permit permit() {
         return permit.permit();
     }
 
+    @Override
     public boolean stopped() {
         return stopped;
     }
@@ -133,70 +147,93 @@ public final class EstateState {
         manifests = changed;
     }
 
-    /** When this city was looked at, and since when it looks as it does. */
     public MemberTracker members() {
-        return seen;
+        return members;
+    }
+
+    @Override
+    public List<KeptCopy> keptCopies() {
+        return health.storage().copies();
+    }
+
+    @Override
+    public Optional<String> commitPollFailure() {
+        return replication.commits().pollFailure();
     }
 
     public PollSchedule schedule() {
         return schedule;
     }
 
-    /** True while the operator has just started, and hasn't seen the quorum, the permit or the members yet. That is no fault to report. */
+    @Override
     public boolean isStarting() {
-        return sight.isNew()
-                && (sight.unreachable().filter(Quorum::untried).isPresent() || !permit.known() || !seen.polledOnce());
+        return quorum.isNew()
+                && (quorum.unreachable().filter(Quorum::untried).isPresent()
+                        || !permit.known()
+                        || !members.polledOnce());
     }
 
-    /** What ends this city's members when they freeze, without an operator. */
+    @Override
     public FreezeProtection freezeProtection() {
-        return seen.freezeProtection(estate().timing());
+        return members.freezeProtection(estate().timing());
     }
 
-    /** No thread touches the quorum or the permit of this estate any more. */
+    /** From now on no thread touches the quorum or the permit of this estate. */
     public void stop() {
         stopped = true;
     }
 
+    @Override
     public EstateMemory memory() {
         return memory;
     }
 
-    public ReadinessSight readiness() {
-        return readiness;
+    @Override
+    public AlertLevel level(Snapshot seen) {
+        return reportedLevel.map(DebouncedAlertLevel::told).orElseGet(() -> AlertLevel.of(seen));
     }
 
-    public synchronized void observed(Observation looked) {
-        polled.seen(looked, estate().timing().recoveryPoint());
-        lastReign.seen(looked, permit(), clock.nanoTime());
-        downtime.seen(looked, clock.now());
-        seen.seen(lastReign.lackingPrimary(looked, permit(), clock.now()));
+    public Optional<DebouncedAlertLevel> reportedLevel() {
+        return reportedLevel;
+    }
+
+    public void levelReported(DebouncedAlertLevel now) {
+        reportedLevel = Optional.of(now);
+    }
+
+    public synchronized void observed(Observation poll) {
+        polled.seen(poll, estate().timing().recoveryPoint());
+        lastReign.seen(poll, permit(), clock.nanoTime());
+        downtime.seen(poll, clock.now());
+        members.seen(lastReign.lackingPrimary(poll, permit(), clock.now()));
         boolean logsIn = local().readsSettings();
-        streams.seen(looked, estate().cities().size(), estate().timing().fenceGrace(looked), logsIn);
+        replication.seen(poll, estate().cities().size(), estate().timing().fenceGrace(poll), logsIn);
     }
 
     public LastReign lastReign() {
         return lastReign;
     }
 
-    /** How long this city has been without a primary, since it last had one or came by primacy. */
+    /** How long this city has been without a primary, since it last had one or won the epoch. */
     public Duration downtime() {
         return downtime.soFar();
     }
 
+    @Override
     public CityHealth health() {
-        return affairs;
+        return health;
     }
 
+    @Override
     public CityFindings findings() {
-        return affairs.findings()
-                .streams(observation().streaming(), ways.seen())
+        return health.findings()
+                .streams(observation().streaming(), peers.seen())
                 .paused(estate().paused());
     }
 
-    /** The ways to the other cities. */
+    /** Whether the other cities' databases answer, and how fast. */
     public PeerLatency peers() {
-        return ways;
+        return peers;
     }
 
     public TimelineSight timeline() {
@@ -212,12 +249,12 @@ public final class EstateState {
         Permit before = permit.permit();
         Permit stored = read instanceof Permit.Absent ? before.deleted() : read;
         if (stored.epoch() > before.epoch() && permit.known()) {
-            seen.resetPrimaryTimer();
-            seen.starts().turned();
+            members.resetPrimaryTimer();
+            members.starts().turned();
             downtime.begins();
         }
         if (permit.closes(stored)) {
-            seen.permitCloses();
+            members.permitCloses();
         }
         note.accept(stored);
         if (stored instanceof Permit.Primary won) {
@@ -225,7 +262,7 @@ public final class EstateState {
         }
     }
 
-    /** What was read before anybody else knew of a permit. */
+    /** The first read of the permit. It is dropped if another thread was faster. */
     public synchronized void permitLearned(Permit read) {
         if (!permit.known()) {
             permitSeen(read);
@@ -251,29 +288,29 @@ public final class EstateState {
     }
 
     public synchronized void quorumSaid(long askedAt, Revision revision, QuorumReading said) {
-        if (sight.said(askedAt, revision, said)) {
+        if (quorum.said(askedAt, revision, said)) {
             said.epoch().ifPresent(e -> remember(e.epoch(), Optional.of(e.city())));
             for (Heartbeat b : said.beacons().values()) {
                 b.highestHolder().ifPresent(holder -> remember(b.highestEpoch(), Optional.of(holder)));
             }
-            sight.heard(estate().cities(), estate().timing().quiet(observation()));
+            quorum.heard(estate().cities(), estate().timing().quiet(observation()));
         }
     }
 
     public synchronized void quorumSilent(String why) {
-        sight.silent(why);
+        quorum.silent(why);
     }
 
-    /** Why this city can't be relied on, its fence or its promotion, with the remedy. */
+    @Override
     public Optional<String> unsound() {
         if (permit() instanceof Permit.Recloning) {
             return Optional.of("it is being cloned again: wait until it streams");
         }
         return local().bar(self)
                 .or(() -> local().cloudNativePg()
-                        ? affairs.engineFault()
-                        : affairs.unsound(observation().settings(), estate().timing()))
-                .or(affairs::locked)
+                        ? health.engineFault()
+                        : health.unsound(observation().settings(), estate().timing()))
+                .or(health::locked)
                 .or(() -> permit() instanceof Permit.Absent ? Optional.empty() : guard.fault());
     }
 
@@ -291,9 +328,8 @@ public final class EstateState {
                 && seen.settings().isPresent()
                 && (seen.running(Member.Role.PRIMARY).isPresent() || seen.certainlyReadOnly());
         return seen.settings()
-                .flatMap(settings -> local().cloudNativePg()
-                        ? affairs.agentFault()
-                        : affairs.failsToStop(settings, estate().timing()))
+                .flatMap(settings ->
+                        local().cloudNativePg() ? health.agentFault() : health.failsToStop(settings, estate().timing()))
                 .or(() -> ofGuard.filter(_ -> checked))
                 .or(() -> recorded.filter(_ -> !complete));
     }
@@ -307,34 +343,37 @@ public final class EstateState {
         return provable ? permit.provable() : new Permit.Primary(permit().epoch(), Instant.MAX);
     }
 
-    /** How long an answer of the quorum is waited for: three must fit into a lease. */
+    @Override
     public Duration patience() {
         return estate().timing().lease().dividedBy(3);
     }
 
-    /** An estate that no city has adopted yet has no permit to lose, so it comes after the others. */
+    @Override
     public WorkQueue.Priority priority() {
         return highestEpoch() == 0 ? WorkQueue.Priority.BACKGROUND : WorkQueue.Priority.FAILOVER;
     }
 
+    @Override
     public long highestEpoch() {
         return highest.known().epoch();
     }
 
+    @Override
     public synchronized Heartbeat report(Instant now) {
         HighestEpoch.Known known = highest.known();
         Heartbeat heartbeat = HeartbeatFactory.of(
                         self, estate().timing(), provablePermit(now), observation(), now, known.epoch(), unsound())
-                .standing(affairs.standing()
+                .standing(health.standing()
                         .failedAsPrimary(
-                                lastReign.balked(this, now) || seen.starts().hasOlderData())
+                                lastReign.balked(this, now) || members.starts().hasOlderData())
                         .primaryUnreachable(primaryUnreachable())
                         .unsteady(HeartbeatFactory.unsteady(observation(), local().slot())))
                 .highestHolder(known.holder());
         return heartbeat.receiving(
                 observation().leader(ledBefore()),
                 estate().commits().synchronous()
-                        ? HeartbeatFactory.says(snapshot(now), heartbeat, streams.said(reading(), self, observation()))
+                        ? HeartbeatFactory.says(
+                                snapshot(now), heartbeat, replication.said(reading(), self, observation()))
                         : Optional.empty());
     }
 
@@ -344,13 +383,13 @@ public final class EstateState {
                 && !observation().streaming().orElse(false)
                 && reading()
                         .holder()
-                        .filter(h -> ways.lostFor(h.city()).compareTo(Streams.LATELY) >= 0)
+                        .filter(h -> peers.lostFor(h.city()).compareTo(Streams.LATELY) >= 0)
                         .isPresent();
     }
 
     /** What is known of the streams from and to this city. */
     public ReplicationTracker replication() {
-        return streams;
+        return replication;
     }
 
     /** The only member that could be primary here in the last epoch. */
@@ -358,25 +397,26 @@ public final class EstateState {
         return reading().epoch().flatMap(e -> e.syncStandbys().leader(self));
     }
 
+    @Override
     public synchronized Snapshot snapshot(Instant now) {
         HighestEpoch.Known known = highest.known();
         return new Snapshot(
                 self,
                 estate(),
                 now,
-                sight.quorum(estate().timing()),
+                quorum.quorum(estate().timing()),
                 permit(),
                 permit.known()
-                        ? seen.within(estate().timing().permit())
+                        ? members.within(estate().timing().permit())
                         : new Observation.Missing("this city's permit has not been read yet"),
                 unsound(),
                 known.epoch(),
                 known.holder(),
                 lastReign.primary(permit()),
                 local().slot(),
-                streams.streams(observation(), sight.holderLost(ways)),
-                seen.starts().starts(observation()),
-                affairs.storage().known(),
-                sight.silence(estate().others(self)));
+                replication.streams(observation(), quorum.holderLost(peers)),
+                members.starts().starts(observation()),
+                health.storage().known(),
+                quorum.silence(estate().others(self)));
     }
 }

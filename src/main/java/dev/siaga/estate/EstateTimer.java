@@ -8,11 +8,11 @@ public final class EstateTimer {
     private final PerEstate<AtomicLong> dueAt =
             new PerEstate<>(estate -> new AtomicLong(estate.clock().nanoTime()));
 
-    public boolean isDue(EstateState estate) {
+    public boolean isDue(EstateView estate) {
         return dueAt.of(estate).get() - estate.clock().nanoTime() <= 0;
     }
 
-    public void dueIn(EstateState estate, Duration time) {
+    public void dueIn(EstateView estate, Duration time) {
         dueAt.of(estate).set(estate.clock().nanoTime() + time.toNanos());
     }
 }

@@ -8,14 +8,14 @@ import java.util.function.Function;
  * @param <T> what is remembered
  */
 public final class PerEstate<T> {
-    private final Function<EstateState, T> first;
+    private final Function<EstateView, T> first;
 
     /** @param first makes an estate's value. If two threads do so at once, both get the same one */
-    public PerEstate(Function<EstateState, T> first) {
+    public PerEstate(Function<EstateView, T> first) {
         this.first = first;
     }
 
-    public T of(EstateState estate) {
+    public T of(EstateView estate) {
         return estate.memory().value(this, () -> first.apply(estate));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** What the quorum said of one estate at the last look, and for how long this replica has seen what it sees, on its own clock. */
-public final class QuorumCache {
+public final class QuorumCache implements EstateView.LastRead {
     /** A quorum that has lost its leader answers again within this time. */
     static final Duration ELECTION = Duration.ofSeconds(5);
 
@@ -79,7 +79,7 @@ public final class QuorumCache {
         return since(started).compareTo(PollSchedule.STARTUP_TIMEOUT) < 0;
     }
 
-    /** The primary's positions as they became known here, whoever is primary. */
+    @Override
     public PositionArrivals arrivals() {
         return arrivals;
     }
@@ -226,7 +226,7 @@ public final class QuorumCache {
                 .or(() -> writes.refusal(isNew()));
     }
 
-    /** This part of a snapshot, which costs much less than all of it. */
+    @Override
     public synchronized Quorum quorum(Timing timing) {
         return unreachable()
                 .map(Quorum.class::cast)

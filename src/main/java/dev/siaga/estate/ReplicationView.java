@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record ReplicationView(Finding finding, Optional<Duration> lag, int streams) {
 
-    public static ReplicationView of(EstateState estate, Heartbeat city, Optional<Boolean> streaming) {
+    public static ReplicationView of(EstateView estate, Heartbeat city, Optional<Boolean> streaming) {
         Optional<Quorum.Holder> holder = estate.reading().holder();
         Timing timing = estate.estate().timing();
         Duration resolution = timing.resolution();

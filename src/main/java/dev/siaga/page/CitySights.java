@@ -6,7 +6,7 @@ import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.CityService;
 import dev.siaga.estate.CapacityMapping;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.ReplicationView;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Observation;
@@ -43,7 +43,7 @@ class CitySights {
         this.estates = estates;
     }
 
-    Optional<CitySight> look(EstateState estate, City city, Snapshot seen, Availability availability) {
+    Optional<CitySight> look(EstateView estate, City city, Snapshot seen, Availability availability) {
         Availability.Claim claim = availability.claimOf(city.name());
         boolean own = city.equals(seen.self());
         if (own) {
@@ -57,7 +57,7 @@ class CitySights {
                 : Optional.empty();
     }
 
-    private CitySight sight(EstateState estate, Heartbeat b, Snapshot seen, Availability.Claim claim) {
+    private CitySight sight(EstateView estate, Heartbeat b, Snapshot seen, Availability.Claim claim) {
         boolean own = b.city().equals(seen.self());
         CityFindings found =
                 own ? estate.findings() : estate.reading().findings().getOrDefault(b.city(), CityFindings.NONE);

@@ -5,7 +5,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.Availabilities;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
@@ -69,12 +69,12 @@ class EstateSights {
         return estates.find(key).map(estate -> look(policy, estate, now)).orElseGet(() -> unkept(policy, key));
     }
 
-    private EstateLine look(FailoverPolicy policy, EstateState estate, Instant now) {
+    private EstateLine look(FailoverPolicy policy, EstateView estate, Instant now) {
         Snapshot seen = estate.snapshot(now);
         if (seen.quorum().untried()) {
             return unkept(policy, estate.key());
         }
-        AlertLevel readiness = estate.readiness().told(seen);
+        AlertLevel readiness = estate.level(seen);
         EstateKey key = estate.key();
         boolean silent = seen.quorum() instanceof Quorum.Unreachable;
         CourseMemory course = follow(key, seen.quorum(), now);
@@ -120,7 +120,7 @@ class EstateSights {
         return course;
     }
 
-    private CityLine city(EstateState estate, City city, Snapshot seen, Availability availability, Instant now) {
+    private CityLine city(EstateView estate, City city, Snapshot seen, Availability availability, Instant now) {
         boolean silent = seen.quorum() instanceof Quorum.Unreachable;
         // A dead city's last heartbeat stays at the quorum until its lease expires.
         boolean outlived = availability.writes() == Availability.Writes.PRIMARY_SILENT
@@ -157,7 +157,7 @@ class EstateSights {
     }
 
     /** While the quorum is silent the other cities may have elected another, of which nothing is heard here. */
-    private static Optional<Primary> primary(Snapshot seen, EstateState estate, Instant now) {
+    private static Optional<Primary> primary(Snapshot seen, EstateView estate, Instant now) {
         return switch (seen.quorum()) {
             case Quorum.Reachable q ->
                 q.holder()

@@ -8,7 +8,7 @@ import dev.siaga.adapter.patroni.OwnersKind;
 import dev.siaga.adapter.patroni.ResourcePatch;
 import dev.siaga.adapter.patroni.StandbyCluster;
 import dev.siaga.adapter.patroni.Upkeep;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Refusal;
 import dev.siaga.rules.failover.model.Permit;
@@ -56,7 +56,7 @@ public class OperatorResource {
      *
      * @param acts whether anything may be changed now
      */
-    public Optional<String> keep(EstateState estate, Maker maker, boolean acts) {
+    public Optional<String> keep(EstateView estate, Maker maker, boolean acts) {
         LocalCity city = estate.local();
         ObjectNode lacking = JsonNodeFactory.instance.objectNode();
         if (acts) {
@@ -72,7 +72,7 @@ public class OperatorResource {
     /**
      * Somebody has taken a standby city's resource out of standby. The fence lets that into Patroni by no way, and their operator would try it for ever, and do nothing else.
      */
-    private Optional<ConfigPatch> undone(EstateState estate, Maker maker) {
+    private Optional<ConfigPatch> undone(EstateView estate, Maker maker) {
         LocalCity city = estate.local();
         if (!(estate.permit() instanceof Permit.Standby) || standsBy(city, maker)) {
             return Optional.empty();

@@ -2,7 +2,7 @@ package dev.siaga.patroni;
 
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.postgres.SettingsClient;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.operator.Purpose;
@@ -28,14 +28,14 @@ public class PostgresLogins {
         this.members = members;
     }
 
-    int port(EstateState estate, Member.Running member) {
+    int port(EstateView estate, Member.Running member) {
         return members.pod(estate.local(), member.name())
                 .map(pod -> MemberRecord.databasePort(pod.getMetadata().getAnnotations())
                         .orElse(USUAL_PORT))
                 .orElse(USUAL_PORT);
     }
 
-    SettingsClient.Login login(EstateState estate, String secret) {
+    SettingsClient.Login login(EstateView estate, String secret) {
         return logins.of(estate).get(secret, () -> {
             Map<String, String> texts =
                     new NamedSecrets(client, estate.local().namespace(), Purpose.PATRONI).texts(secret);

@@ -1,6 +1,6 @@
 package dev.siaga.patroni;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.SameObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -31,7 +31,7 @@ public class Recloning {
     }
 
     /** Deletes the city's members that are older than the instant. Answers what is in the way, and nothing once only new ones are left. */
-    public Optional<String> deleteOld(EstateState estate, Instant olderThan) {
+    public Optional<String> deleteOld(EstateView estate, Instant olderThan) {
         List<Pod> pods = members.pods(estate.local()).orElse(List.of());
         if (pods.isEmpty()) {
             return Optional.of("waiting for the members of " + estate.local().scope());
@@ -48,7 +48,7 @@ public class Recloning {
     }
 
     /** Deletes one replica, which then clones its leader. Answers what is in the way. */
-    public Optional<String> replace(EstateState estate, String member) {
+    public Optional<String> replace(EstateView estate, String member) {
         DataClaims.Found old = claims.of(
                 estate.local(), members.pod(estate.local(), member).stream().toList(), Instant.MAX);
         old.members().forEach(this::delete);

@@ -1,7 +1,7 @@
 package dev.siaga.patroni;
 
 import dev.siaga.adapter.postgres.SettingsClient;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.NamedSecrets;
 import dev.siaga.rules.failover.model.Member;
@@ -39,7 +39,7 @@ public class SwitchoverCheckpoint {
     }
 
     /** Starts one unless one has ended recently, and never blocks. Empty once the switchover may go on. */
-    Optional<String> advance(EstateState estate) {
+    Optional<String> advance(EstateView estate) {
         Optional<String> secret = estate.local().postgresSecret();
         Optional<Member.Running> primary = estate.observation().running(Member.Role.PRIMARY);
         if (secret.isEmpty() || primary.isEmpty()) {
@@ -60,7 +60,7 @@ public class SwitchoverCheckpoint {
                 : Optional.of("the primary runs a CHECKPOINT first, so that its shutdown is short");
     }
 
-    private CompletableFuture<Optional<String>> start(EstateState estate, String secret, Member.Running primary) {
+    private CompletableFuture<Optional<String>> start(EstateView estate, String secret, Member.Running primary) {
         try {
             return postgres.checkpoint(
                     primary.address(), logins.port(estate, primary), logins.login(estate, secret), TIMEOUT);

@@ -1,7 +1,7 @@
 package dev.siaga.patroni;
 
 import dev.siaga.adapter.patroni.LogEnd;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.TimelineHistory;
 import java.util.Collection;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class WalEndTags {
     private WalEndTags() {}
 
-    static Map<String, Optional<LogEnd>> of(PatroniMembers members, EstateState estate) {
+    static Map<String, Optional<LogEnd>> of(PatroniMembers members, EstateView estate) {
         return members.pods(estate.local()).stream()
                 .flatMap(List::stream)
                 .collect(Collectors.toMap(

@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.city.CityNodes;
 import dev.siaga.city.Membership;
 import dev.siaga.engine.Engine;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Refusals;
 import dev.siaga.rules.failover.model.Member;
@@ -63,7 +63,7 @@ public class CityPlacement {
     }
 
     /** Takes at most one step for the members and one for the services. */
-    public Report follow(CityCluster city, EstateState estate, Instant now) {
+    public Report follow(CityCluster city, EstateView estate, Instant now) {
         Optional<Standing> database = estate.health()
                 .placement()
                 .flatMap(seen -> group(estate)
@@ -76,14 +76,14 @@ public class CityPlacement {
     }
 
     /** As they are now: where they were when the turn began is {@code before}. */
-    private Look look(EstateState estate, Placement before) {
+    private Look look(EstateView estate, Placement before) {
         return new Look(
                 estate.health().placement().orElse(before),
                 Hindrance.of(estate, Instant.now()).or(() -> stranger(estate)));
     }
 
     /** Nobody is evicted on the word of a label: Patroni answers there, or has noted on the Pod what it runs. */
-    private Optional<String> stranger(EstateState estate) {
+    private Optional<String> stranger(EstateView estate) {
         List<Member> seen = estate.observation() instanceof Observation.Observed looked ? looked.members() : List.of();
         Set<String> answering = seen.stream()
                 .filter(Member.Running.class::isInstance)
@@ -99,7 +99,7 @@ public class CityPlacement {
     }
 
     /** Services that the manifest names no longer leave no budget behind. */
-    private void tidy(CityCluster city, EstateState estate) {
+    private void tidy(CityCluster city, EstateView estate) {
         Stream<String> wanted = Stream.concat(Stream.of(MEMBERS), ServiceGroups.names(city));
         refusals.guard(
                 Refusals.Whose.of(city),
@@ -110,7 +110,7 @@ public class CityPlacement {
     }
 
     /** Empty until the members' Pods were listed. */
-    private Optional<Group> group(EstateState estate) {
+    private Optional<Group> group(EstateView estate) {
         LocalCity city = estate.local();
         return engine.pods(city)
                 .map(pods -> new Group(

@@ -3,7 +3,7 @@ package dev.siaga.placement;
 import static java.util.stream.Collectors.joining;
 
 import dev.siaga.api.v1alpha1.CityCluster;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.AtOnce;
@@ -63,7 +63,7 @@ class GroupKeeper {
     /** Takes at most one step. An API server that doesn't answer is told in the standing, and asked again by the next call. */
     Standing follow(
             CityCluster city,
-            EstateState estate,
+            EstateView estate,
             Group group,
             Supplier<Look> looking,
             Optional<Repairs> before,
@@ -170,7 +170,7 @@ class GroupKeeper {
     }
 
     /** Each thing is said once until the rule holds again, and each eviction. */
-    private void tell(CityCluster city, EstateState estate, Group group, Standing standing) {
+    private void tell(CityCluster city, EstateView estate, Group group, Standing standing) {
         Set<String> said = told.of(estate).computeIfAbsent(group.name(), _ -> ConcurrentHashMap.newKeySet());
         String message = "%s: %s".formatted(group.name(), standing.message());
         if (standing.sound()) {

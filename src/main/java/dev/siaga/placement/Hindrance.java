@@ -1,6 +1,6 @@
 package dev.siaga.placement;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Snapshot;
@@ -15,7 +15,7 @@ final class Hindrance {
 
     private Hindrance() {}
 
-    static Optional<String> of(EstateState estate, Instant now) {
+    static Optional<String> of(EstateView estate, Instant now) {
         Snapshot seen = estate.snapshot(now);
         if (seen.estate().paused()) {
             return Optional.of("the policy is paused");

@@ -1,6 +1,6 @@
 package dev.siaga.placement;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.incident.desk.EstateReporter;
 import dev.siaga.rules.incident.Affected;
@@ -36,7 +36,7 @@ class PlacementIncidents {
     }
 
     /** It is over when the rule holds and all Pods work: while one is away nobody knows where it will be. */
-    void judge(EstateState estate, CityPlacement.Report report, Instant now) {
+    void judge(EstateView estate, CityPlacement.Report report, Instant now) {
         Map<String, Standing> groups = new HashMap<>(report.services());
         report.members().ifPresent(members -> groups.put(CityPlacement.MEMBERS, members));
         Set<String> known = seen.of(estate);
@@ -60,7 +60,7 @@ class PlacementIncidents {
                         .isPresent();
     }
 
-    private static Cause cause(EstateState estate, String group, Standing standing, Instant now) {
+    private static Cause cause(EstateView estate, String group, Standing standing, Instant now) {
         String city = estate.self().name();
         boolean members = group.equals(CityPlacement.MEMBERS);
         return new Cause(
@@ -77,7 +77,7 @@ class PlacementIncidents {
                 now);
     }
 
-    private static String key(EstateState estate, String group) {
+    private static String key(EstateView estate, String group) {
         return "crowded/%s/%s/%s".formatted(estate.self(), estate.key().policy(), group);
     }
 }

@@ -5,7 +5,7 @@ import dev.siaga.api.v1alpha1.CityService;
 import dev.siaga.city.CityNodes;
 import dev.siaga.city.EstatePods;
 import dev.siaga.city.PodSelection;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.placement.Placed;
 import dev.siaga.rules.placement.Placement;
 import dev.siaga.rules.placement.Repairs;
@@ -40,7 +40,7 @@ class ServiceGroups {
     }
 
     /** How each kind stands, by the group's name. At most one Pod is evicted, and only of a service whose instances all work. */
-    SortedMap<String, Standing> follow(CityCluster city, EstateState estate, Map<String, Repairs> before, Instant now) {
+    SortedMap<String, Standing> follow(CityCluster city, EstateView estate, Map<String, Repairs> before, Instant now) {
         SortedMap<String, Standing> standings = new TreeMap<>();
         Optional<String> busy = Optional.empty();
         for (Kind kind : kinds(city, estate)) {
@@ -61,7 +61,7 @@ class ServiceGroups {
     }
 
     /** At the kind as it is now. */
-    private Look look(CityCluster city, EstateState estate, Kind kind) {
+    private Look look(CityCluster city, EstateView estate, Kind kind) {
         List<Kind> now = kinds(city, estate);
         Kind same = now.stream()
                 .filter(k -> k.group().name().equals(kind.group().name()))
@@ -79,7 +79,7 @@ class ServiceGroups {
                 .findFirst();
     }
 
-    private List<Kind> kinds(CityCluster city, EstateState estate) {
+    private List<Kind> kinds(CityCluster city, EstateView estate) {
         List<Kind> kinds = new ArrayList<>();
         for (CityService service : services(city)) {
             kind(estate, service.name(), MAIN, service.main()).ifPresent(kinds::add);
@@ -102,7 +102,7 @@ class ServiceGroups {
         return city.getSpec().services() == null ? List.of() : city.getSpec().services();
     }
 
-    private Optional<Kind> kind(EstateState estate, String service, String kind, CityService.Instances instances) {
+    private Optional<Kind> kind(EstateView estate, String service, String kind, CityService.Instances instances) {
         PodSelection selection = new PodSelection(estate.key().namespace(), instances.matchLabels());
         Optional<List<Pod>> known = pods.of(selection);
         if (known.isEmpty() || nodes.all().isEmpty()) {

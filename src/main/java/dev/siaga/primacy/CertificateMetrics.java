@@ -4,7 +4,7 @@ import dev.siaga.adapter.etcd.QuorumCertificates;
 import dev.siaga.adapter.wire.Validity;
 import dev.siaga.engine.Engine;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.WorkQueue;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -51,7 +51,7 @@ class CertificateMetrics {
         quorum.own().ifPresent(own -> all.put(tags("quorum-client", "", ""), own));
         quorum.authority().ifPresent(authority -> all.put(tags("quorum-authority", "", ""), authority));
         estates.all().stream()
-                .map(EstateState::local)
+                .map(EstateView::local)
                 .forEach(city -> engine.certificates(city)
                         .forEach(found ->
                                 all.put(tags(found.kind(), city.namespace(), found.member()), found.validity())));

@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.sync.SyncReplicationStatus;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** For whom the commits of synchronous estates wait, told by the city that holds primacy alone. */
 final class CommitMetrics {
-    private record Seen(EstateState estate, Snapshot snapshot) {}
+    private record Seen(EstateView estate, Snapshot snapshot) {}
 
     private record Row(Tags tags, ReplicationStatus status, boolean stalled) {}
 
@@ -40,7 +40,7 @@ final class CommitMetrics {
                 registry, "siaga.commits.stalled", "1 while commits wait because too few other cities receive them");
     }
 
-    void see(EstateState estate, Snapshot seen) {
+    void see(EstateView estate, Snapshot seen) {
         boolean holds = seen.quorum() instanceof Quorum.Reachable q && q.holds(seen.self());
         if (!holds || !seen.estate().commits().synchronous()) {
             latest.remove(estate.key());
@@ -61,7 +61,7 @@ final class CommitMetrics {
     }
 
     private static Optional<Row> row(Seen seen) {
-        EstateState estate = seen.estate();
+        EstateView estate = seen.estate();
         boolean waits = SyncReplicationStatus.lacking(seen.snapshot())
                 .filter(SyncReplicationStatus.TooFew.class::isInstance)
                 .isPresent();

@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.api.v1alpha1.PendingDiscard;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.operator.Conditions;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.FailoverDecision.AwaitDiscard;
@@ -39,8 +39,8 @@ final class DiscardStatus {
                         conditions.of("DiscardPending", true, waiting.reason().word(), waiting.message()));
     }
 
-    static Optional<List<KeptCopy>> copies(EstateState estate) {
-        return Optional.of(estate.health().storage().copies()).filter(all -> !all.isEmpty());
+    static Optional<List<KeptCopy>> copies(EstateView estate) {
+        return Optional.of(estate.keptCopies()).filter(all -> !all.isEmpty());
     }
 
     private static Optional<AwaitDiscard> waiting(FailoverDecision decision) {

@@ -1,6 +1,6 @@
 package dev.siaga.primacy;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.incident.mirror.IncidentsElsewhere;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.model.Estate;
@@ -45,7 +45,7 @@ record EstateSummary(
 
     private record RunningAs(String name, String address, Member.Role role) {}
 
-    static EstateSummary of(EstateState estate, Snapshot s, FailoverDecision decision, boolean needsFullPoll) {
+    static EstateSummary of(EstateView estate, Snapshot s, FailoverDecision decision, boolean needsFullPoll) {
         Optional<Quorum.Reachable> quorum =
                 s.quorum() instanceof Quorum.Reachable q ? Optional.of(q) : Optional.empty();
         return new EstateSummary(

@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -34,7 +34,7 @@ final class LossMetrics {
     }
 
     /** A quorum that says nothing takes nothing back. */
-    void see(EstateState estate) {
+    void see(EstateView estate) {
         last(estate.reading().history(Integer.MAX_VALUE)).ifPresent(move -> {
             Last before = latest.get(estate.key());
             if (before == null || !before.failover().equals(move)) {

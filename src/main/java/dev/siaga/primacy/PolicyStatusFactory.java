@@ -4,7 +4,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.LevelEntry;
 import dev.siaga.estate.Availabilities;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.incident.mirror.IncidentsElsewhere;
 import dev.siaga.operator.Conditions;
 import dev.siaga.quorum.MembersFinding;
@@ -86,7 +86,7 @@ final class PolicyStatusFactory {
 
     static FailoverPolicyStatus of(
             FailoverPolicy policy,
-            EstateState estate,
+            EstateView estate,
             Snapshot s,
             RuleResult result,
             Optional<String> obstacle,
@@ -95,7 +95,7 @@ final class PolicyStatusFactory {
             Function<PrimaryChange, MoveHistory.Links> linksOf) {
         Optional<FailoverPolicyStatus> before = Optional.ofNullable(policy.getStatus());
         FailoverDecision decision = result.decision();
-        AlertLevel readiness = estate.readiness().told(s);
+        AlertLevel readiness = estate.level(s);
         List<LevelEntry> levels = levels(before, readiness, s);
         Optional<ReplicationStatus> replication = ReplicationStatus.of(estate, s);
         IncidentsElsewhere elsewhere = IncidentsElsewhere.of(estate);

@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.CityState;
 import dev.siaga.rules.failover.eligibility.CandidateRanking;
 import dev.siaga.rules.failover.fencing.BrokenFence;
@@ -32,7 +32,7 @@ class PrimacyMetrics {
     private static final long TELL_EVERY = Duration.ofSeconds(1).toNanos();
 
     /** {@code lookedAt}: when the city's own Patroni cluster was last seen, or the estate first met without a sight of it. */
-    private record Row(EstateState estate, Snapshot seen, Instant lookedAt) {}
+    private record Row(EstateView estate, Snapshot seen, Instant lookedAt) {}
 
     private record Told(Tags tags, Number number) {}
 
@@ -80,16 +80,16 @@ class PrimacyMetrics {
         commits = new CommitMetrics(registry);
     }
 
-    void update(EstateState estate, Snapshot seen) {
+    void update(EstateView estate, Snapshot seen) {
         untilItEnds(estate, () -> measure(estate, seen));
         tellInTurn();
     }
 
-    private void untilItEnds(EstateState estate, Runnable write) {
+    private void untilItEnds(EstateView estate, Runnable write) {
         estate.memory().untilTheEnd(this, write, () -> forget(estate.key()));
     }
 
-    private void measure(EstateState estate, Snapshot seen) {
+    private void measure(EstateView estate, Snapshot seen) {
         if (!latest.containsKey(estate.key())) {
             expectMoves(estate.key());
         }
@@ -100,7 +100,7 @@ class PrimacyMetrics {
     }
 
     /** Takes over how an estate is now, if it was told of before. */
-    void see(EstateState estate, Snapshot seen) {
+    void see(EstateView estate, Snapshot seen) {
         latest.computeIfPresent(estate.key(), (_, before) -> new Row(estate, seen, lookedAt(before, seen)));
         tellInTurn();
     }
@@ -119,7 +119,7 @@ class PrimacyMetrics {
         rows(permit, r -> own(r, remaining(r.seen)));
         rows(quorum, r -> own(r, r.seen.quorum() instanceof Quorum.Reachable ? 1 : 0));
         rows(refusing, r -> own(r, refuses(r.seen) ? 1 : 0));
-        rows(level, r -> own(r, r.estate.readiness().told(r.seen).level().number()));
+        rows(level, r -> own(r, r.estate.level(r.seen).level().number()));
         rows(holder, r -> r.seen.estate().cities().stream().map(city -> row(r, city, holds(r.seen, city) ? 1 : 0)));
         rows(lag, PrimacyMetrics::lags);
         rows(evidence, r -> own(r, age(r)));
@@ -132,7 +132,7 @@ class PrimacyMetrics {
     }
 
     /** Counts a decision that differs from the one before: an estate whose decisions flap is one that something keeps from settling. */
-    void decided(EstateState estate, Reason reason) {
+    void decided(EstateView estate, Reason reason) {
         Tags tags = tags(estate.key()).and("reason", reason.word());
         untilItEnds(estate, () -> registry.counter("siaga.decisions", tags).increment());
     }
@@ -150,7 +150,7 @@ class PrimacyMetrics {
     }
 
     /** A move is counted by the city that became primary, when its primary is first seen. Its outage may end later. */
-    private void countMoves(EstateState estate) {
+    private void countMoves(EstateView estate) {
         Tags tags = tags(estate.key());
         for (PrimaryChange move : estate.reading().moves().reversed()) {
             boolean own = estate.self().equals(move.to()) && move.from().isPresent();
@@ -164,7 +164,7 @@ class PrimacyMetrics {
         }
     }
 
-    private static boolean isNew(Map<EstateKey, Long> last, EstateState estate, PrimaryChange move) {
+    private static boolean isNew(Map<EstateKey, Long> last, EstateView estate, PrimaryChange move) {
         boolean fresh = move.epoch() > last.getOrDefault(estate.key(), 0L);
         last.merge(estate.key(), move.epoch(), Math::max);
         return fresh;

@@ -1,7 +1,7 @@
 package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Replication;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.operator.Conditions;
 import dev.siaga.operator.DurationText;
 import dev.siaga.rules.failover.model.EngineTraits;
@@ -50,14 +50,14 @@ record ReplicationStatus(
     private static final double NOISE = 0.25;
 
     /** Empty while nobody knows who is primary. */
-    static Optional<ReplicationStatus> of(EstateState estate, Snapshot s) {
+    static Optional<ReplicationStatus> of(EstateView estate, Snapshot s) {
         return s.quorum() instanceof Quorum.Reachable q
                 ? q.epoch().map(record -> of(estate, s, q, record.city(), record.syncStandbys()))
                 : Optional.empty();
     }
 
     private static ReplicationStatus of(
-            EstateState estate, Snapshot s, Quorum.Reachable q, City primary, SyncStandbySet syncStandbys) {
+            EstateView estate, Snapshot s, Quorum.Reachable q, City primary, SyncStandbySet syncStandbys) {
         Estate policy = s.estate();
         Map<City, CityFindings> findings = new HashMap<>(estate.reading().findings());
         findings.put(s.self(), estate.findings());
@@ -92,10 +92,10 @@ record ReplicationStatus(
                 primary.equals(s.self()) ? unverified(estate) : Optional.empty());
     }
 
-    private static Optional<String> unverified(EstateState estate) {
+    private static Optional<String> unverified(EstateView estate) {
         return !estate.local().readsSettings()
                 ? Optional.of("name a login in the CityCluster's patroni.postgresSecret")
-                : estate.replication().commits().pollFailure();
+                : estate.commitPollFailure();
     }
 
     private static Optional<Duration> way(

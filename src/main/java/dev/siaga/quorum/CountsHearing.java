@@ -1,7 +1,7 @@
 package dev.siaga.quorum;
 
 import dev.siaga.adapter.etcd.EtcdClient;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.rules.slo.CityCounts;
 import jakarta.inject.Singleton;
@@ -25,7 +25,7 @@ public class CountsHearing {
         ears = new PerEstate<>(estate -> new CityCountsReader(etcd, CityCountsWriter.prefix(estate.key())));
     }
 
-    public Heard hear(EstateState estate, String slo, List<String> cities) {
+    public Heard hear(EstateView estate, String slo, List<String> cities) {
         return ears.of(estate).hear(slo, cities);
     }
 }

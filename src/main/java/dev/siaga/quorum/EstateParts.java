@@ -3,7 +3,7 @@ package dev.siaga.quorum;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Quorum;
@@ -29,7 +29,7 @@ final class EstateParts {
 
     /** On what an estate's questions depend: the same for months, though they are asked several times a second. */
     record Subject(EstateKey estate, List<City> cities, Optional<City> winner, Optional<City> holder, long epoch) {
-        static Subject of(EstateState estate) {
+        static Subject of(EstateView estate) {
             QuorumReading reading = estate.reading();
             return new Subject(
                     estate.key(),

@@ -3,7 +3,7 @@ package dev.siaga.slo;
 import dev.siaga.adapter.wire.Digest;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.quorum.CityCountsWriter;
 import dev.siaga.quorum.CountsHearing;
 import dev.siaga.rules.slo.BudgetReadings;
@@ -49,7 +49,7 @@ class EstatePool {
 
     /** Tells the others what this city counted and hears what they did; may wait for the quorum. */
     Pooled pool(ServiceSLO slo, ServiceLevel.Budgeted level, Duration evaluatedEvery, BudgetReadings own) {
-        Optional<EstateState> estate = estate(slo);
+        Optional<EstateView> estate = estate(slo);
         if (estate.isEmpty()) {
             return new Pooled.Apart(
                     Evaluation.Cause.NO_ESTATE,
@@ -77,7 +77,7 @@ class EstatePool {
                         writer.withdraw(estate.key(), slo.getMetadata().getName(), city.name()));
     }
 
-    private Optional<EstateState> estate(ServiceSLO slo) {
+    private Optional<EstateView> estate(ServiceSLO slo) {
         return estates.withCity(slo.getMetadata().getNamespace(), city);
     }
 

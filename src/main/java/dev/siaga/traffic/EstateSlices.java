@@ -1,7 +1,7 @@
 package dev.siaga.traffic;
 
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.AtOnce;
 import dev.siaga.operator.Refusals;
@@ -18,7 +18,7 @@ class EstateSlices {
         this.slices = new PerEstate<>(estate -> new Slices(api, names, refusals, estate.clock()));
     }
 
-    Slices of(EstateState estate) {
+    Slices of(EstateView estate) {
         return slices.of(estate);
     }
 }

@@ -1,6 +1,6 @@
 package dev.siaga.traffic;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.report.PrimaryClaim;
@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 final class NameSights {
     private NameSights() {}
 
-    static NameSight of(EstateState estate, Map<String, Routed> routes, Instant now) {
+    static NameSight of(EstateView estate, Map<String, Routed> routes, Instant now) {
         Snapshot seen = estate.snapshot(now);
         return new NameSight(PrimaryClaim.of(seen), readers(seen, estate), services(estate, routes));
     }
 
     /** As {@link TrafficSlices} leads readers: the city's own members, else the nearest city's, else the primary; and nowhere new while nobody writes. */
-    private static List<Door> readers(Snapshot seen, EstateState estate) {
+    private static List<Door> readers(Snapshot seen, EstateView estate) {
         Optional<City> writer = TrafficSlices.writing(estate, estate.observation());
         if (writer.isEmpty() || !TrafficSlices.inTouch(seen)) {
             return List.of();
@@ -45,7 +45,7 @@ final class NameSights {
         return doors;
     }
 
-    private static Map<String, Optional<Route>> services(EstateState estate, Map<String, Routed> routes) {
+    private static Map<String, Optional<Route>> services(EstateView estate, Map<String, Routed> routes) {
         return estate.plan().services().stream()
                 .map(TrafficPlan.Service::name)
                 .collect(Collectors.toMap(

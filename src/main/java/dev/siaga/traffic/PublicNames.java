@@ -2,7 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.operator.Announcer;
 import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.WorkQueue.Priority;
@@ -55,7 +55,7 @@ public class PublicNames {
     }
 
     /** Returns at once. */
-    public void follow(FailoverPolicy policy, EstateState estate) {
+    public void follow(FailoverPolicy policy, EstateView estate) {
         NamePlan plan = estate.plan().names();
         if (plan.asked().isEmpty() && standing(policy).isEmpty()) {
             return;
@@ -82,14 +82,14 @@ public class PublicNames {
         known.remove(policy.getMetadata().getUid());
     }
 
-    private NameDecision decide(EstateState estate) {
+    private NameDecision decide(EstateView estate) {
         return NameDecider.decide(
                 estate.plan().names(),
                 NameSights.of(
                         estate, routing.routes(estate.key()), estate.clock().now()));
     }
 
-    private Optional<NamesStanding> publish(FailoverPolicy policy, EstateState estate) {
+    private Optional<NamesStanding> publish(FailoverPolicy policy, EstateView estate) {
         NamePlan plan = estate.plan().names();
         if (estate.estate().dryRun()) {
             return Optional.of(NamesStanding.dryRun(

@@ -1,7 +1,7 @@
 package dev.siaga.traffic;
 
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus.Scaling;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.TrafficPlan;
 import dev.siaga.rules.traffic.CityTraffic;
 import dev.siaga.rules.traffic.Origin;
@@ -18,7 +18,7 @@ public final class RoomForecast {
     private RoomForecast() {}
 
     /** Of the services that say what scales them, here or there. */
-    public static List<Scaling> ifLost(EstateState estate, City lost) {
+    public static List<Scaling> ifLost(EstateView estate, City lost) {
         return estate.plan().services().stream()
                 .map(TrafficPlan.Service::name)
                 .sorted()
@@ -26,7 +26,7 @@ public final class RoomForecast {
                 .toList();
     }
 
-    private static Optional<Scaling> ifLost(EstateState estate, City lost, String service) {
+    private static Optional<Scaling> ifLost(EstateView estate, City lost, String service) {
         OptionalDouble load = traffic(estate, lost).load(service);
         List<Destination> order = order(estate, lost)
                 .map(city -> new Destination(
@@ -56,7 +56,7 @@ public final class RoomForecast {
         return Math.max(room.ready(), Math.min(room.most(), needed));
     }
 
-    private static Stream<City> order(EstateState estate, City lost) {
+    private static Stream<City> order(EstateView estate, City lost) {
         return lost.equals(estate.self())
                 ? estate.plan().neighbours().stream()
                         .filter(to -> !to.gateways().isEmpty())
@@ -66,13 +66,13 @@ public final class RoomForecast {
                         .flatMap(city -> city.nearest().stream());
     }
 
-    private static boolean bounded(EstateState estate, City city) {
+    private static boolean bounded(EstateView estate, City city) {
         return city.equals(estate.self())
                 ? estate.health().traffic().spare().isPresent()
                 : estate.plan().neighbours().stream().anyMatch(n -> n.city().equals(city) && n.bounded());
     }
 
-    private static CityTraffic traffic(EstateState estate, City city) {
+    private static CityTraffic traffic(EstateView estate, City city) {
         return city.equals(estate.self())
                 ? estate.health().traffic()
                 : estate.reading().traffic().getOrDefault(city, CityTraffic.UNKNOWN);

@@ -2,7 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.operator.Announcer;
 import dev.siaga.rules.traffic.Route;
 import dev.siaga.rules.traffic.RouteState;
@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
 class RouteReports {
     private static final Logger LOG = Logger.getLogger(RouteReports.class);
 
-    private record Told(EstateState estate, Map<String, Route> routes) {}
+    private record Told(EstateView estate, Map<String, Route> routes) {}
 
     private final Announcer announcer;
     private final MultiGauge gauge;
@@ -37,7 +37,7 @@ class RouteReports {
     }
 
     /** {@code remembered}: what was told before this replica led. */
-    void tell(EstateState estate, CityCluster city, Map<String, RouteState> remembered, Map<String, Routed> routes) {
+    void tell(EstateView estate, CityCluster city, Map<String, RouteState> remembered, Map<String, Routed> routes) {
         Map<String, Route> now = routes.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, e -> e.getValue().state().route()));
@@ -66,7 +66,7 @@ class RouteReports {
         gauge.register(told.values().stream().flatMap(RouteReports::rows).collect(Collectors.toList()), true);
     }
 
-    private void announce(EstateState estate, CityCluster city, String service, RouteState state) {
+    private void announce(EstateView estate, CityCluster city, String service, RouteState state) {
         String word = state.route().word();
         String message = "users of %s: %s (%s)".formatted(service, word, state.message());
         LOG.infof(
@@ -88,7 +88,7 @@ class RouteReports {
                         .map(word -> row(told.estate(), entry.getKey(), word, entry.getValue())));
     }
 
-    private static MultiGauge.Row<Number> row(EstateState estate, String service, String word, Route route) {
+    private static MultiGauge.Row<Number> row(EstateView estate, String service, String word, Route route) {
         Tags tags = Tags.of(
                 "namespace", estate.key().namespace(),
                 "policy", estate.key().policy(),

@@ -2,7 +2,7 @@ package dev.siaga.traffic;
 
 import dev.siaga.engine.Engine;
 import dev.siaga.estate.Entrances;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.estate.TrafficPlan.Address;
@@ -47,7 +47,7 @@ public class TrafficSlices {
     }
 
     /** Makes the slices follow the estate as this city sees it. Answers the city that writers are led to, if any is known to write. */
-    public Optional<City> follow(EstateState estate) {
+    public Optional<City> follow(EstateView estate) {
         Snapshot seen = estate.snapshot(estate.clock().now());
         if (seen.estate().dryRun()
                 && seen.permit() instanceof Permit.Absent
@@ -69,7 +69,7 @@ public class TrafficSlices {
     }
 
     /** Whether they are led to this writer. */
-    private boolean leadWriters(EstateState estate, List<Address> writer, boolean lost) {
+    private boolean leadWriters(EstateView estate, List<Address> writer, boolean lost) {
         Entrance entrance = entrance(estate, Entrances.WRITERS);
         if (writer.isEmpty()) {
             slices.of(estate).takeOut(entrance, lost ? _ -> true : left(estate));
@@ -78,7 +78,7 @@ public class TrafficSlices {
         return slices.of(estate).lead(entrance, writer);
     }
 
-    private void leadReaders(EstateState estate, Snapshot seen, List<Address> writer) {
+    private void leadReaders(EstateView estate, Snapshot seen, List<Address> writer) {
         Entrance entrance = entrance(estate, Entrances.READERS);
         if (writer.isEmpty() || !inTouch(seen)) {
             List<Address> running = at(estate, Readers.running(seen));
@@ -90,7 +90,7 @@ public class TrafficSlices {
     }
 
     /** Where readers could find an empty database: at another city's primary, or at an own member that doesn't run the estate's. */
-    private Predicate<Address> doubted(EstateState estate, Snapshot seen, List<Address> running) {
+    private Predicate<Address> doubted(EstateView estate, Snapshot seen, List<Address> running) {
         Optional<City> holder = Writers.doubted(seen);
         return address -> holder.stream()
                 .anyMatch(city -> city.equals(estate.self())
@@ -99,7 +99,7 @@ public class TrafficSlices {
                                 .anyMatch(door -> names.behind(door).contains(address)));
     }
 
-    private Predicate<Address> left(EstateState estate) {
+    private Predicate<Address> left(EstateView estate) {
         return address -> engine.pods(estate.local())
                 .filter(pods -> PodAddresses.left(address, pods))
                 .isPresent();
@@ -110,11 +110,11 @@ public class TrafficSlices {
         return seen.quorum() instanceof Quorum.Reachable;
     }
 
-    private static Entrance entrance(EstateState estate, String suffix) {
+    private static Entrance entrance(EstateView estate, String suffix) {
         return new Entrance(estate.key(), suffix, "postgresql", POSTGRESQL);
     }
 
-    private List<Address> writer(EstateState estate, Observation own, City city) {
+    private List<Address> writer(EstateView estate, Observation own, City city) {
         if (city.equals(estate.self())) {
             return own.running(Member.Role.PRIMARY).stream()
                     .flatMap(primary -> at(estate, primary))
@@ -123,19 +123,19 @@ public class TrafficSlices {
         return upstream(estate, city).toList();
     }
 
-    private List<Address> next(EstateState estate, Snapshot seen) {
+    private List<Address> next(EstateView estate, Snapshot seen) {
         return Stream.concat(
                         NextPrimary.here(seen).stream().flatMap(member -> at(estate, member)),
                         NextPrimary.elsewhere(seen).stream().flatMap(city -> upstream(estate, city)))
                 .toList();
     }
 
-    private static Stream<Address> upstream(EstateState estate, City city) {
+    private static Stream<Address> upstream(EstateView estate, City city) {
         return Stream.ofNullable(estate.estate().upstreams().get(city))
                 .map(upstream -> new Address(upstream.host(), upstream.port()));
     }
 
-    private List<Address> at(EstateState estate, List<Member.Running> running) {
+    private List<Address> at(EstateView estate, List<Member.Running> running) {
         return running.stream()
                 .sorted(Comparator.comparing(Member.Running::name))
                 .flatMap(member -> at(estate, member))
@@ -143,7 +143,7 @@ public class TrafficSlices {
     }
 
     /** Where a member listens: nowhere once its Pod is another than the one that was seen. */
-    private Stream<Address> at(EstateState estate, Member.Running member) {
+    private Stream<Address> at(EstateView estate, Member.Running member) {
         return engine.pods(estate.local()).stream()
                 .flatMap(List::stream)
                 .filter(pod -> pod.getMetadata().getName().equals(member.name()))
@@ -154,7 +154,7 @@ public class TrafficSlices {
     }
 
     /** The city that is known to write to the estate's database. */
-    static Optional<City> writing(EstateState estate, Observation own) {
+    static Optional<City> writing(EstateView estate, Observation own) {
         QuorumReading read = estate.reading();
         return read.holder()
                 .filter(_ -> read.epoch().stream()
@@ -168,7 +168,7 @@ public class TrafficSlices {
     }
 
     /** The city's own members that are fresh enough, else those of the nearest city that lets others read, else the primary. */
-    private List<Address> readers(EstateState estate, Snapshot seen, List<Address> writer) {
+    private List<Address> readers(EstateView estate, Snapshot seen, List<Address> writer) {
         List<Address> own = at(estate, Readers.own(seen));
         return own.isEmpty()
                 ? estate.plan().neighbours().stream()

@@ -25,7 +25,7 @@ class LevelStatusTest {
         EstateState estate = GivenEstate.heard(Map.of());
         GivenEstate.silent(estate, "connection refused");
         var told = new AlertLevel(SiagaLevel.SIAGA_2, List.of("jakarta sends no heartbeat"));
-        estate.readiness().tell(DebouncedAlertLevel.at(told, NOON));
+        estate.levelReported(DebouncedAlertLevel.at(told, NOON));
 
         FailoverPolicyStatus status = status(estate);
 

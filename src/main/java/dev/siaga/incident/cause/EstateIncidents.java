@@ -1,7 +1,7 @@
 package dev.siaga.incident.cause;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.report.BlockedOnHuman;
@@ -38,7 +38,7 @@ public class EstateIncidents {
     }
 
     /** What the policy wants a human to decide is told at once; what may pass by itself, when it hasn't. */
-    public void judge(EstateState estate, Snapshot seen, FailoverDecision decision) {
+    public void judge(EstateView estate, Snapshot seen, FailoverDecision decision) {
         EstateKey name = estate.key();
         Instant now = seen.now();
         causes.follow(estate, EstateCauses.quorumKey(name, seen), EstateCauses.quorum(name, seen), silentAfter, now);

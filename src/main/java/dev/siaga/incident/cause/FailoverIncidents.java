@@ -1,7 +1,7 @@
 package dev.siaga.incident.cause;
 
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.incident.desk.CauseReporter;
 import dev.siaga.rules.failover.model.LastPrimary;
 import dev.siaga.rules.failover.model.Loss;
@@ -44,7 +44,7 @@ public class FailoverIncidents {
      * @param recorded the incident that a move has had already: somebody may have deleted it since
      */
     public void declare(
-            EstateState estate,
+            EstateView estate,
             int newest,
             Function<PrimaryChange, Optional<String>> recorded,
             Function<PrimaryChange, Optional<String>> traceOf,
@@ -57,7 +57,7 @@ public class FailoverIncidents {
     }
 
     private void tell(
-            EstateState estate,
+            EstateView estate,
             int newest,
             Function<PrimaryChange, Optional<String>> recorded,
             Function<PrimaryChange, Optional<Cause>> causeOf,

@@ -1,6 +1,6 @@
 package dev.siaga.incident.cause;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.incident.desk.EstateReporter;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.model.PrimaryChange;
@@ -30,7 +30,7 @@ class HealedFailovers {
         this.healedAfter = healedAfter;
     }
 
-    void judge(EstateState estate, Snapshot seen) {
+    void judge(EstateView estate, Snapshot seen) {
         Instant now = seen.now();
         // At Siaga 3 all cities are back, and one of them could take over.
         boolean atRisk = AlertLevel.of(seen).level().compareTo(SiagaLevel.SIAGA_3) > 0;

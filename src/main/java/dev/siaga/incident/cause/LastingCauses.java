@@ -1,6 +1,6 @@
 package dev.siaga.incident.cause;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.incident.desk.EstateReporter;
 import dev.siaga.rules.incident.Cause;
@@ -24,12 +24,12 @@ class LastingCauses {
         this.reporter = reporter;
     }
 
-    void follow(EstateState estate, String key, Optional<Cause> cause, Duration atLeast, Instant now) {
+    void follow(EstateView estate, String key, Optional<Cause> cause, Duration atLeast, Instant now) {
         follow(estate, key, cause, atLeast, Instant.MIN, now);
     }
 
     /** What is seen since no later than {@code told} is told by another incident already. */
-    void follow(EstateState estate, String key, Optional<Cause> cause, Duration atLeast, Instant told, Instant now) {
+    void follow(EstateView estate, String key, Optional<Cause> cause, Duration atLeast, Instant told, Instant now) {
         switch (judge(estate, key, cause.isPresent(), atLeast, told, now)) {
             case DECLARE -> reporter.declare(estate, cause.orElseThrow());
             case CALM -> reporter.calm(estate, key, now);
@@ -43,7 +43,7 @@ class LastingCauses {
         CALM
     }
 
-    Say judge(EstateState estate, String key, boolean seen, Duration atLeast, Instant told, Instant now) {
+    Say judge(EstateView estate, String key, boolean seen, Duration atLeast, Instant told, Instant now) {
         Instant since = standing.of(estate)
                 .compute(key, (_, known) -> known != null && known.seen() == seen ? known : new Standing(seen, now))
                 .since();
@@ -54,7 +54,7 @@ class LastingCauses {
     }
 
     /** Nobody can say whether it is there: what was seen before has not lasted, and has not ended. */
-    void lostSight(EstateState estate, String key) {
+    void lostSight(EstateView estate, String key) {
         standing.of(estate).computeIfPresent(key, (_, known) -> known.seen() ? null : known);
     }
 }

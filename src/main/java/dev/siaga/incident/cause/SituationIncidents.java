@@ -1,6 +1,6 @@
 package dev.siaga.incident.cause;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.incident.cause.Situations.Row;
 import dev.siaga.rules.failover.model.Snapshot;
 import jakarta.inject.Singleton;
@@ -24,7 +24,7 @@ public class SituationIncidents {
         this.blindAfter = blindAfter;
     }
 
-    public void judge(EstateState estate, Snapshot seen) {
+    public void judge(EstateView estate, Snapshot seen) {
         Situations.of(estate, seen)
                 .ifPresent(situations -> situations.rows().forEach((key, row) -> {
                     switch (row) {

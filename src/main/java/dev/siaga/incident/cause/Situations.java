@@ -1,6 +1,6 @@
 package dev.siaga.incident.cause;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.ReplicationView;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -57,14 +57,14 @@ record Situations(
         record Open() implements Row {}
     }
 
-    static Optional<Situations> of(EstateState estate, Snapshot seen) {
+    static Optional<Situations> of(EstateView estate, Snapshot seen) {
         if (!(seen.quorum() instanceof Quorum.Reachable quorum)) {
             return Optional.empty();
         }
         return quorum.epoch().map(epoch -> of(estate, seen, quorum, epoch));
     }
 
-    private static Situations of(EstateState estate, Snapshot seen, Quorum.Reachable quorum, EpochRecord epoch) {
+    private static Situations of(EstateView estate, Snapshot seen, Quorum.Reachable quorum, EpochRecord epoch) {
         Map<City, CityFindings> findings = estate.reading().findings();
         Map<City, Finding> replication = new HashMap<>();
         quorum.heartbeats()

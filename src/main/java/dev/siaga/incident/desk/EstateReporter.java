@@ -1,6 +1,6 @@
 package dev.siaga.incident.desk;
 
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.incident.Cause;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -16,15 +16,15 @@ public class EstateReporter {
         this.reporter = reporter;
     }
 
-    public void declare(EstateState estate, Cause cause) {
+    public void declare(EstateView estate, Cause cause) {
         report(estate, cause.key(), () -> reporter.declare(estate.key().namespace(), cause));
     }
 
-    public void calm(EstateState estate, String cause, Instant since) {
+    public void calm(EstateView estate, String cause, Instant since) {
         report(estate, cause, () -> reporter.calm(estate.key().namespace(), cause, since));
     }
 
-    private void report(EstateState estate, String cause, Runnable tell) {
+    private void report(EstateView estate, String cause, Runnable tell) {
         String namespace = estate.key().namespace();
         estate.memory().untilTheEnd(new Reported(cause), tell, () -> reporter.forget(namespace, cause));
     }

@@ -2,7 +2,7 @@ package dev.siaga.incident.mirror;
 
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.Revision;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.quorum.IncidentStore;
 import dev.siaga.quorum.IncidentStore.Held;
 import dev.siaga.quorum.IncidentStore.Reading;
@@ -23,13 +23,13 @@ final class Departure {
     /** A quorum that is deleted as well never answers, and each try holds up the other estates. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    private final EstateState estate;
+    private final EstateView estate;
     private final IncidentStore store;
     private final LocalIncidents locals;
     private final long begun = System.nanoTime();
     private boolean done;
 
-    Departure(EstateState estate, IncidentStore store, LocalIncidents locals) {
+    Departure(EstateView estate, IncidentStore store, LocalIncidents locals) {
         this.estate = estate;
         this.store = store;
         this.locals = locals;

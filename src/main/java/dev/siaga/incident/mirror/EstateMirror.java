@@ -6,7 +6,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentStatus;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.incident.mirror.MirrorSight.Mirroring;
 import dev.siaga.incident.resource.Origin;
 import dev.siaga.quorum.IncidentStore;
@@ -38,7 +38,7 @@ import org.jboss.logging.Logger;
 public final class EstateMirror {
     private static final Logger LOG = Logger.getLogger(EstateMirror.class);
 
-    private final EstateState estate;
+    private final EstateView estate;
     private final IncidentStore store;
     private final Recreation recreation;
     private final Duration adoptAfter;
@@ -54,11 +54,7 @@ public final class EstateMirror {
 
     /** @param locals what was seen in the namespace so far, also before this estate was applied */
     EstateMirror(
-            EstateState estate,
-            IncidentStore store,
-            Recreation recreation,
-            Duration adoptAfter,
-            LocalIncidents locals) {
+            EstateView estate, IncidentStore store, Recreation recreation, Duration adoptAfter, LocalIncidents locals) {
         this.locals = locals;
         this.estate = estate;
         this.store = store;
@@ -66,7 +62,7 @@ public final class EstateMirror {
         this.adoptAfter = adoptAfter;
     }
 
-    EstateState estate() {
+    EstateView estate() {
         return estate;
     }
 

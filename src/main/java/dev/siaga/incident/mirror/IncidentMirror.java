@@ -4,7 +4,7 @@ import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.incident.mirror.MirrorSight.Mirroring;
 import dev.siaga.incident.resource.CourseMapping;
 import dev.siaga.incident.resource.Origin;
@@ -128,7 +128,7 @@ public class IncidentMirror {
         return mirrors.values().stream().map(mirror -> mirror.estate().key()).toList();
     }
 
-    private void follow(EstateState estate) {
+    private void follow(EstateView estate) {
         EstateKey key = estate.key();
         if (!estates.shards().isResponsible(key.namespace())) {
             mirrors.remove(key);

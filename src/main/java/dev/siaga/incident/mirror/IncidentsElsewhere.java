@@ -2,7 +2,7 @@ package dev.siaga.incident.mirror;
 
 import dev.siaga.api.v1alpha1.EstateSummary;
 import dev.siaga.api.v1alpha1.EstateSummary.IncidentElsewhere;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.quorum.MirrorDocuments.Head;
 import dev.siaga.quorum.MirrorDocuments.Headline;
@@ -33,7 +33,7 @@ public record IncidentsElsewhere(List<IncidentElsewhere> all, boolean current) {
             .thenComparing(IncidentElsewhere::city)
             .thenComparing(IncidentElsewhere::name);
 
-    public static IncidentsElsewhere of(EstateState estate) {
+    public static IncidentsElsewhere of(EstateView estate) {
         return LAST.of(estate).get();
     }
 
@@ -47,7 +47,7 @@ public record IncidentsElsewhere(List<IncidentElsewhere> all, boolean current) {
                 current);
     }
 
-    void remember(EstateState estate) {
+    void remember(EstateView estate) {
         LAST.of(estate).set(this);
     }
 

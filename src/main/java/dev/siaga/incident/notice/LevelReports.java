@@ -42,9 +42,9 @@ public class LevelReports {
 
     public void report(FailoverPolicy policy, EstateState estate, Snapshot seen) {
         DebouncedAlertLevel before =
-                estate.readiness().course().orElseGet(() -> remembered(policy, AlertLevel.of(seen), seen.now()));
+                estate.reportedLevel().orElseGet(() -> remembered(policy, AlertLevel.of(seen), seen.now()));
         DebouncedAlertLevel now = before.seen(seen, calmAfter);
-        estate.readiness().tell(now);
+        estate.levelReported(now);
         LevelChange change = change(estate.key(), seen, before.told().level(), now);
         if (change.level() != change.before()) {
             tell(policy, change, speaks(seen));

@@ -4,7 +4,7 @@ import dev.siaga.adapter.tracing.MoveTrace;
 import dev.siaga.adapter.tracing.MoveTracer;
 import dev.siaga.adapter.tracing.Passage;
 import dev.siaga.estate.EstateKey;
-import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.incident.cause.FailoverIncidents;
 import dev.siaga.rules.failover.RuleResult;
@@ -39,13 +39,13 @@ public class MoveTraces {
     }
 
     /** The same of the move that is under way. */
-    public Optional<String> underway(EstateState estate) {
+    public Optional<String> underway(EstateView estate) {
         return tracer.on()
                 ? courses.of(estate).underway(estate.reading().moves()).flatMap(move -> idOf(estate.key(), move))
                 : Optional.empty();
     }
 
-    public void follow(EstateState estate, Snapshot seen, RuleResult result, FailoverIncidents incidents) {
+    public void follow(EstateView estate, Snapshot seen, RuleResult result, FailoverIncidents incidents) {
         if (!tracer.on()) {
             return;
         }
@@ -61,7 +61,7 @@ public class MoveTraces {
     }
 
     /** This city's writers are led to that city. */
-    public void led(EstateState estate, City to) {
+    public void led(EstateView estate, City to) {
         if (tracer.on()) {
             MoveCourse course = courses.of(estate);
             synchronized (course) {
@@ -70,7 +70,7 @@ public class MoveTraces {
         }
     }
 
-    private static MoveCourse.Sight sight(EstateState estate, Snapshot seen, RuleResult result) {
+    private static MoveCourse.Sight sight(EstateView estate, Snapshot seen, RuleResult result) {
         boolean won = estate.reading().moves().stream()
                 .anyMatch(move -> move.epoch() == seen.permit().epoch()
                         && move.promotedAt().isEmpty()
@@ -84,7 +84,7 @@ public class MoveTraces {
                 seen.now(), TraceStage.of(result, won), vacant, estate.reading().moves());
     }
 
-    private static MoveCourse.Context context(EstateState estate, Snapshot seen, FailoverIncidents incidents) {
+    private static MoveCourse.Context context(EstateView estate, Snapshot seen, FailoverIncidents incidents) {
         return new MoveCourse.Context() {
             @Override
             public boolean expectsIncident(PrimaryChange move) {
