@@ -66,10 +66,10 @@ class SynchronousHistoriesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ONE_RECEIPT_TOO_FEW, 5, POWER_CUT CITY_CUT_OFF",
-        "NO_REPLICA_RESTARTED, 3, BALANCER_LATE",
-        "COMPARE_NEWER_RECORD, 602, OPERATOR_HELD_UP OPERATOR_HELD_UP CITY_CUT_OFF UNRELIABLE_NETWORK",
-        "ONE_SEAL_TOO_FEW, 107, CITY_CUT_OFF LINK_CUT REPLICATION_CUT"
+        "ONE_RECEIPT_TOO_FEW, 3, POWER_CUT CITY_CUT_OFF",
+        "NO_REPLICA_RESTARTED, 4, BALANCER_LATE",
+        "COMPARE_NEWER_RECORD, 241, OPERATOR_HELD_UP OPERATOR_HELD_UP CITY_CUT_OFF UNRELIABLE_NETWORK",
+        "ONE_SEAL_TOO_FEW, 242, CITY_CUT_OFF LINK_CUT REPLICATION_CUT"
     })
     void a_broken_protocol_is_caught(Mutant mutant, long seed, String faults) {
         List<Fault> kinds = Histories.faults(faults);
