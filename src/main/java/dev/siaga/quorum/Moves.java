@@ -9,6 +9,7 @@ import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.LastPrimary;
@@ -108,7 +109,7 @@ public class Moves {
                                 Txn.when(at.unchanged(estate.key()))
                                         .then(put(
                                                 estate,
-                                                ofLastPrimary
+                                                ofLastPrimary && hasAllThatWasReported(estate, at.move(), divergence)
                                                         ? at.move().diverged(divergence)
                                                         : at.move().divergedAtLeast(divergence.atLeast()))),
                                 estate.patience()))
@@ -118,11 +119,27 @@ public class Moves {
     /** Notes what the old primary of an epoch's failover had, where the loss is still unknown or only a range. */
     public void measured(EstateState estate, long epoch, Divergence ofLastPrimary) {
         stored(estate, epoch)
-                .filter(at -> at.move().divergedBytes() == null)
+                .filter(at ->
+                        at.move().divergedBytes() == null && hasAllThatWasReported(estate, at.move(), ofLastPrimary))
                 .ifPresent(at -> etcd.applied(
                         Txn.when(at.unchanged(estate.key()))
                                 .then(put(estate, at.move().diverged(ofLastPrimary))),
                         estate.patience()));
+    }
+
+    /**
+     * An old primary that ends before the position that it had reported is on an older volume. The move has that position as
+     * the least loss, counted from where the winner stood.
+     */
+    private static boolean hasAllThatWasReported(EstateView estate, MoveDocument move, Divergence shown) {
+        long winner = estate.reading().epoch().stream()
+                .flatMap(last -> last.timelines().wins().stream())
+                .filter(win -> win.epoch() == move.epoch())
+                .mapToLong(win -> Math.min(win.at().bytes(), shown.left().bytes()))
+                .findFirst()
+                .orElse(0);
+        return move.lossBound() == null
+                || shown.end().bytes() >= winner + move.lossBound().atLeast();
     }
 
     /** Notes the transactions that only this city had committed when it lost primacy to that epoch. */

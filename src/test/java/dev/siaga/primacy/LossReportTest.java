@@ -62,6 +62,18 @@ class LossReportTest {
     }
 
     @Test
+    void soIsOneWithLessThanItHadReportedEvenIfItEndsBeyondTheFork() {
+        jakarta.reports(900);
+        powerCutAndForkAt(200);
+        jakarta.killedAt("a", 700);
+
+        jakarta.rejoins(replica("a", 700), replica("b", 200));
+        jakarta.shows(5, replica("a", 200), replica("b", 200));
+
+        assertEquals(OptionalLong.empty(), newest().loss().known());
+    }
+
+    @Test
     void aTimelineThatTheNewPrimaryNeverHadMayHaveBegunBeforeTheFork() {
         powerCutAndForkAt(200);
 
@@ -94,6 +106,17 @@ class LossReportTest {
 
         assertFalse(newest().failover());
         assertEquals(new Loss.Known(0), newest().loss());
+    }
+
+    @Test
+    void aTimelineBetweenTwoTermsOfOneMemberShowsThatAnotherWasPrimaryUnseen() {
+        jakarta.shows(1, replica("a", 200).on(2), new Member.Gone("b"));
+        jakarta.wins(2, "HolderLost");
+
+        jakarta.shows(1, primary("a", 3), new Member.Gone("b"));
+
+        assertTrue(newest().failover());
+        assertEquals(OptionalLong.empty(), newest().loss().known());
     }
 
     @Test

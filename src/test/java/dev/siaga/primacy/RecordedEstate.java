@@ -71,6 +71,11 @@ final class RecordedEstate {
         estate.permitSeen(new Permit.Primary(epoch, clock.now().plus(Duration.ofHours(1))));
     }
 
+    /** The primary's last renewal has told the quorum this position. */
+    void reports(long position) {
+        documents.compute("epoch", (_, record) -> record.replaceFirst("\"position\":\\d+", "\"position\":" + position));
+    }
+
     void losesToBandung(long epoch) {
         EstateState bandung = GivenEstate.of(KEY, GivenEstate.BANDUNG, clock);
         GivenEstate.hears(bandung, documents);

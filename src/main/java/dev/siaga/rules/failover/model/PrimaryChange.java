@@ -55,8 +55,7 @@ public record PrimaryChange(
                 new Primaries(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
 
         public Primaries promoted(LastPrimary next, Instant at) {
-            boolean same =
-                    before.filter(old -> old.member().equals(next.member())).isPresent();
+            boolean same = before.filter(next::continues).isPresent();
             return new Primaries(before, end, Optional.of(next), Optional.of(at), !same);
         }
 
