@@ -5,6 +5,7 @@ import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import dev.siaga.estate.ReportedLosses;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.words.ReportedLoss;
+import dev.siaga.rules.words.Units;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -32,7 +33,7 @@ final class HistoryCommand extends EstateCommand implements Runnable {
                         Words.or(move.startedAt()),
                         outage(move),
                         lost(move),
-                        move.divergedBytes() == null ? Words.NOTHING : Words.bytes(move.divergedBytes())));
+                        move.divergedBytes() == null ? Words.NOTHING : Units.bytes(move.divergedBytes())));
         List<String> lines = table.lines();
         return lines.isEmpty() ? List.of("the primary has never moved") : lines;
     }
@@ -51,12 +52,12 @@ final class HistoryCommand extends EstateCommand implements Runnable {
     static String lost(FailoverPolicyStatus.Move move) {
         ReportedLoss loss = ReportedLosses.of(move);
         return switch (loss.kind()) {
-            case EXACT -> Words.bytes(loss.bytesAtMost());
+            case EXACT -> Units.bytes(loss.bytesAtMost());
             case RECENT -> "unknown, the last %.0fs at most".formatted(loss.seconds());
-            case RANGE -> "%s to %s".formatted(Words.bytes(loss.bytesAtLeast()), Words.bytes(loss.bytesAtMost()));
+            case RANGE -> "%s to %s".formatted(Units.bytes(loss.bytesAtLeast()), Units.bytes(loss.bytesAtMost()));
             case NONE_EXPECTED -> "unknown, none expected";
             case UNKNOWN ->
-                loss.bytesAtLeast() > 0 ? "unknown, at least " + Words.bytes(loss.bytesAtLeast()) : "unknown";
+                loss.bytesAtLeast() > 0 ? "unknown, at least " + Units.bytes(loss.bytesAtLeast()) : "unknown";
         };
     }
 }

@@ -1,11 +1,12 @@
 package dev.siaga.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
+import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.PatroniFence;
+import dev.siaga.adapter.wire.Fields;
+import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.city.Membership;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.LocalCity;
@@ -19,7 +20,6 @@ import io.fabric8.kubernetes.api.model.PodAntiAffinity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /** What a city's Patroni cluster keeps in its Kubernetes API: its configuration and its lock, in either form, and its Pods. */
 final class PatroniObjects {
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final Set<String> ON = Set.of("true", "on", "yes", "1");
 
     private final Cluster cluster;
@@ -55,26 +55,22 @@ final class PatroniObjects {
         return settings(config);
     }
 
-    /** Patroni's own defaults where a key is left out. */
     static Facts.Settings settings(String json) {
         try {
-            JsonNode config = JSON.readTree(json);
-            JsonNode postgresql = config.path("postgresql");
+            PatroniConfig config = PatroniConfig.of(json);
+            JsonNode tree = Fields.tree(json.getBytes(StandardCharsets.UTF_8));
+            JsonNode postgresql = tree.path("postgresql");
             return new Facts.Settings(
-                    PatroniFence.timing(
-                            Duration.ofSeconds(config.path("ttl").asLong(30)),
-                            Duration.ofSeconds(config.path("loop_wait").asLong(10)),
-                            Duration.ofSeconds(config.path("retry_timeout").asLong(10))),
-                    on(config.path("failsafe_mode")),
-                    on(config.path("pause")),
-                    on(config.path("synchronous_mode"))
-                            || config.path("synchronous_mode").asText().equals("quorum"),
+                    PatroniFence.timing(config.ttl(), config.loopWait(), config.retryTimeout()),
+                    config.failsafeMode(),
+                    config.paused(),
+                    config.awaited().overwritten(),
                     on(postgresql.path("use_pg_rewind")),
                     failedRewind(json, postgresql),
                     on(postgresql.path("parameters").path("wal_log_hints")),
-                    SlotFacts.of(config));
-        } catch (JsonProcessingException e) {
-            throw new Problem("Patroni's configuration is no JSON: " + e.getOriginalMessage());
+                    SlotFacts.of(tree));
+        } catch (MalformedAnswer e) {
+            throw new Problem("Patroni's configuration can't be read: " + e.getMessage());
         }
     }
 
@@ -137,11 +133,11 @@ final class PatroniObjects {
                                     api.get().getScheme(),
                                     pod.getMetadata().getName(),
                                     api.get().getPort()));
-            int version = JSON.readTree(Objects.requireNonNullElse(status, ""))
+            int version = Fields.tree(Objects.requireNonNullElse(status, "").getBytes(StandardCharsets.UTF_8))
                     .path("server_version")
                     .asInt();
             return version > 0 ? OptionalInt.of(version / 10_000) : OptionalInt.empty();
-        } catch (KubernetesClientException | JsonProcessingException _) {
+        } catch (KubernetesClientException | MalformedAnswer _) {
             return OptionalInt.empty();
         }
     }

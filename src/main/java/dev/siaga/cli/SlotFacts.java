@@ -1,13 +1,13 @@
 package dev.siaga.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.siaga.adapter.patroni.Upkeep;
 import dev.siaga.cli.doctor.Facts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** What Patroni's configuration says of the slots that it keeps whether anybody reads from them or not. */
 final class SlotFacts {
@@ -52,12 +52,7 @@ final class SlotFacts {
                 .equals("logical");
     }
 
-    /** Patroni goes by the first of these that isn't empty. */
     private static JsonNode section(JsonNode config) {
-        return Stream.of("permanent_replication_slots", "permanent_slots", "slots")
-                .map(config::path)
-                .filter(section -> !section.isEmpty())
-                .findFirst()
-                .orElse(config.path("slots"));
+        return config.path(Upkeep.sectionOfSlots(config));
     }
 }

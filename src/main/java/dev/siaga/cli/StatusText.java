@@ -8,6 +8,7 @@ import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentStatus;
 import dev.siaga.api.v1alpha1.ServiceSLO;
 import dev.siaga.rules.words.Availability;
+import dev.siaga.rules.words.Units;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,7 +166,7 @@ final class StatusText {
         if (city.lagBytes() == null) {
             return Words.NOTHING;
         }
-        return Words.bytes(city.lagBytes()) + (city.lagSeconds() == null ? "" : ", " + city.lagSeconds() + "s");
+        return Units.bytes(city.lagBytes()) + (city.lagSeconds() == null ? "" : ", " + city.lagSeconds() + "s");
     }
 
     private static String services(CityClusterStatus city) {

@@ -56,20 +56,6 @@ final class Words {
         return number + " " + thing + (number == 1 ? "" : "s");
     }
 
-    static String bytes(long bytes) {
-        if (bytes < 1024) {
-            return bytes + " B";
-        }
-        String[] units = {"KiB", "MiB", "GiB", "TiB"};
-        double value = bytes;
-        int unit = -1;
-        while (value >= 1024 && unit < units.length - 1) {
-            value /= 1024;
-            unit++;
-        }
-        return "%.1f %s".formatted(value, units[unit]);
-    }
-
     static String level(String level) {
         return switch (or(level)) {
             case "Normal" -> good(level);

@@ -5,6 +5,7 @@ import dev.siaga.rules.page.DayCost;
 import dev.siaga.rules.page.EstateLine;
 import dev.siaga.rules.page.Light;
 import dev.siaga.rules.page.Sparkline;
+import dev.siaga.rules.words.Units;
 import io.quarkus.qute.TemplateExtension;
 import java.text.NumberFormat;
 import java.time.Duration;
@@ -22,8 +23,6 @@ final class Formats {
             DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final String[] BINARY = {"B", "KiB", "MiB", "GiB", "TiB"};
-    private static final int STEP = 1024;
 
     private Formats() {}
 
@@ -45,21 +44,7 @@ final class Formats {
 
     /** In the two largest units; what lies ahead of a clock counts as now. */
     static String span(Duration time) {
-        long seconds = Math.max(0, time.toSeconds());
-        if (seconds < 60) {
-            return seconds + " s";
-        }
-        if (seconds < 3600) {
-            return pair(seconds / 60, "min", seconds % 60, "s");
-        }
-        if (seconds < 86_400) {
-            return pair(seconds / 3600, "h", seconds % 3600 / 60, "min");
-        }
-        return pair(seconds / 86_400, "d", seconds % 86_400 / 3600, "h");
-    }
-
-    private static String pair(long large, String unit, long small, String smaller) {
-        return small == 0 ? "%d %s".formatted(large, unit) : "%d %s %d %s".formatted(large, unit, small, smaller);
+        return Units.duration(time, 2);
     }
 
     /** A template finds a method by its argument's own type. */
@@ -68,13 +53,7 @@ final class Formats {
     }
 
     static String bytes(double number) {
-        int unit = 0;
-        double left = number;
-        while (left >= STEP && unit < BINARY.length - 1) {
-            left /= STEP;
-            unit++;
-        }
-        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", left, BINARY[unit]);
+        return Units.bytes(number);
     }
 
     static String millis(double seconds) {

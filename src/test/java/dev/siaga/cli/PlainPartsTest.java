@@ -12,6 +12,7 @@ import dev.siaga.cli.doctor.Facts;
 import dev.siaga.cli.doctor.FastProfile;
 import dev.siaga.cli.doctor.Known;
 import dev.siaga.rules.failover.Given;
+import dev.siaga.rules.words.Units;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Duration;
@@ -34,7 +35,7 @@ class PlainPartsTest {
     @ParameterizedTest
     @CsvSource({"0, 0 B", "1023, 1023 B", "1024, 1.0 KiB", "1572864, 1.5 MiB", "1099511627776, 1.0 TiB"})
     void bytesAreReadable(long bytes, String text) {
-        assertEquals(text, Words.bytes(bytes));
+        assertEquals(text, Units.bytes(bytes));
     }
 
     @ParameterizedTest

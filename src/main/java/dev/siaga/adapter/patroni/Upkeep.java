@@ -64,7 +64,7 @@ public record Upkeep(ObjectNode document) {
     }
 
     /** Patroni goes by the first of these that isn't empty, and by no other. */
-    private static String sectionOfSlots(JsonNode configuration) {
+    public static String sectionOfSlots(JsonNode configuration) {
         return Stream.of("permanent_replication_slots", "permanent_slots")
                 .filter(name -> !configuration.path(name).isEmpty())
                 .findFirst()

@@ -9,6 +9,7 @@ import dev.siaga.rules.incident.IncidentDecision.Stay;
 import dev.siaga.rules.incident.IncidentDecision.TellCan;
 import dev.siaga.rules.incident.IncidentDecision.TellObservation;
 import dev.siaga.rules.incident.IncidentDecision.TellUpdate;
+import dev.siaga.rules.words.Units;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -157,7 +158,9 @@ public final class IncidentDecider {
         return Timers.settles(f, c)
                 .filter(at -> !now.isBefore(at))
                 .map(at -> new Advance(
-                        Phase.RESOLVED, new Stamp(Stamp.SIAGA, at), "recovered for %s".formatted(Span.of(f.settle()))));
+                        Phase.RESOLVED,
+                        new Stamp(Stamp.SIAGA, at),
+                        "recovered for %s".formatted(Units.duration(f.settle()))));
     }
 
     private static IncidentDecision timed(Facts f, Course c, Instant now) {

@@ -4,6 +4,7 @@ import dev.siaga.rules.incident.Course.Timer;
 import dev.siaga.rules.incident.IncidentDecision.Escalate;
 import dev.siaga.rules.incident.IncidentDecision.Raise;
 import dev.siaga.rules.incident.IncidentDecision.Remind;
+import dev.siaga.rules.words.Units;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,13 +70,13 @@ final class Timers {
                 new Escalate(
                         c.escalations() + 1,
                         "nobody acknowledged within %s: the next contact is notified"
-                                .formatted(Span.of(times.respond())));
-            case RESOLVE -> overdue(c, "not resolved within %s".formatted(Span.of(times.resolve())));
+                                .formatted(Units.duration(times.respond())));
+            case RESOLVE -> overdue(c, "not resolved within %s".formatted(Units.duration(times.resolve())));
             case UPDATE ->
                 new Remind(
                         timer,
                         "stakeholders are owed an update every %s: add one to spec.updates"
-                                .formatted(Span.of(c.effective().updateEvery())));
+                                .formatted(Units.duration(c.effective().updateEvery())));
             case POSTMORTEM ->
                 new Remind(
                         timer,

@@ -1,4 +1,4 @@
-package dev.siaga.rules.incident;
+package dev.siaga.rules.words;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SpanTest {
+class UnitsTest {
     @ParameterizedTest
     @CsvSource({
         "PT20S, 20 s",
@@ -17,6 +17,6 @@ class SpanTest {
         "PT26H1S, 1 d 2 h 1 s"
     })
     void aLengthIsToldInTheUnitsThatPeopleSpeakOf(Duration length, String words) {
-        assertEquals(words, Span.of(length));
+        assertEquals(words, Units.duration(length));
     }
 }
