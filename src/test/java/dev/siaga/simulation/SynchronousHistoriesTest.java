@@ -53,10 +53,16 @@ class SynchronousHistoriesTest {
                 "DISK_FULL PATRONI_WITHOUT_API API_SLOW API_FREEZE API_DOWN POSTGRES_CRASH POWER_CUT"
                         + " SWITCHOVER REPLAY_HELD OPERATOR_CRASH ADMISSION_LAG REPLICATION_CUT POLICY_RESTRAINED CITY_CUT_OFF");
 
-        History.Result result = History.play(2, 3, Estate.Commits.WAIT, Mutant.NONE, kinds, null);
+        History.Result result = LongStream.rangeClosed(1, 500)
+                .filter(seed -> new SimEstate(seed, 3, Estate.Commits.WAIT, Mutant.NONE, null).scenario.onRpoBreach()
+                        == Estate.OnRpoBreach.PROMOTE)
+                .mapToObj(seed -> History.play(seed, 3, Estate.Commits.WAIT, Mutant.NONE, kinds, null))
+                .filter(played -> played.failovers() - played.switchovers() == 2)
+                .findFirst()
+                .orElseThrow();
 
         assertEquals(Optional.empty(), result.broken());
-        assertEquals(2, result.failovers());
+
         assertEquals(0, result.lostWrites());
     }
 

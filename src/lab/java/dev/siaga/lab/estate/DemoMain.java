@@ -154,7 +154,7 @@ public final class DemoMain {
         long allowed = Set.of("percona", "cloudnativepg").contains(maker.name())
                 ? MEMORY_MEBIBYTES_WITH_SIDECARS
                 : MEMORY_MEBIBYTES;
-        boolean restarts = maker.name().equals("cloudnativepg");
+        boolean restarts = maker.restartsNewPrimary();
         var verdict = new Verdict("power-cut");
         if (maker != Maker.MANIFESTS) {
             verdict.tell("who made the databases", "maker", maker.name());

@@ -124,4 +124,9 @@ public final class CloudNativePg implements Maker {
     public void furnish(String primary) {
         OrdersTables.make(primary);
     }
+
+    @Override
+    public boolean restartsNewPrimary() {
+        return true;
+    }
 }
