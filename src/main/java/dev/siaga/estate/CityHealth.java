@@ -24,8 +24,8 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * What this replica knows of its own city beside the database: where its members are, which of its services work, how loaded it is, what was found about its
- * backups and reports. Each field has one writer. It is told to the other cities with the beacon; empty until it was looked at.
+ * What this replica knows of its own city apart from the database: placement, services, load, backups and reporting.
+ * The heartbeat tells it to the other cities. Each field has one writer, and is empty until it was measured.
  */
 public final class CityHealth implements EstateView.Health {
     private final StorageState storage = new StorageState();
@@ -67,19 +67,19 @@ public final class CityHealth implements EstateView.Health {
         placement = Optional.of(seen);
     }
 
-    /** Whose operator made this city's Patroni cluster. */
+    /** Which PostgreSQL operator runs this city's Patroni. */
     public void madeBy(Optional<Maker> seen) {
         maker = seen.or(() -> maker);
     }
 
-    /** Why Patroni as it is set, or its maker, makes this city's fence unsound, with the remedy. */
+    /** Why Patroni's configuration, or its PostgreSQL operator, breaks this city's fence, with the remedy. */
     Optional<String> unsound(Optional<Observation.Settings> patroni, Timing timing) {
         Maker known = maker.orElse(Maker.NONE);
         return known.refusal()
                 .or(() -> patroni.flatMap(settings -> PatroniFence.fault(settings, timing, known.place("ttl"))));
     }
 
-    /** Why Patroni as it is set may not stop a primary, with the remedy. */
+    /** Why Patroni may not stop a primary with this configuration, with the remedy. */
     Optional<String> failsToStop(Observation.Settings patroni, Timing timing) {
         return PatroniFence.failsToStop(
                 patroni, timing, maker.orElse(Maker.NONE).place("ttl"));
@@ -121,7 +121,7 @@ public final class CityHealth implements EstateView.Health {
         spare = more;
     }
 
-    /** How far each service can be scaled, and to which city the users of each are sent, of those who are. */
+    /** How far each service can be scaled, and to which other city its users are sent, if any. */
     public void roomed(Map<String, Room> seen, Map<String, String> sent) {
         rooms = Map.copyOf(seen);
         sentTo = Map.copyOf(sent);
@@ -146,12 +146,12 @@ public final class CityHealth implements EstateView.Health {
         return scaled;
     }
 
-    /** How soon they are answered. */
+    /** The latency of its users' requests. */
     public void answered(Quantiles seen) {
         answered = seen;
     }
 
-    /** What is to be said of its load, and of how fast its services answer. */
+    /** The findings about its load and its latency. */
     public void judged(Optional<Finding> ofLoad, Optional<Finding> ofLatency) {
         load = ofLoad;
         latency = ofLatency;
@@ -180,15 +180,17 @@ public final class CityHealth implements EstateView.Health {
     }
 
     /**
-     * Whether Patroni lets Siaga change anything: why it doesn't, with the remedy; and while it does, what will keep it from that once the operator is
-     * started anew.
+     * Whether the engine accepts changes by Siaga. Each text has its remedy.
+     *
+     * @param refusal why it refuses them
+     * @param soon why it will refuse them after a restart of the operator
      */
     public void admitted(Optional<String> refusal, Optional<String> soon) {
         locked = refusal;
         passing = soon;
     }
 
-    /** Whether the API server lets Siaga write this city's permit: why it doesn't. */
+    /** Why the API server refuses writes of this city's permit, if it does. */
     public void permitted(Optional<String> refusal) {
         unpermitted = refusal;
     }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What became of this replica's questions to the other cities' streaming addresses: whether a city is still there,
- * and how long the way to it and back takes. Times are those of {@link dev.siaga.operator.OperatorClock#nanoTime()}.
+ * The results of this replica's probes of the other cities' streaming addresses: whether each answers, and its
+ * round-trip time. Times are those of {@link dev.siaga.operator.OperatorClock#nanoTime()}.
  */
 public final class PeerLatency {
     /** So many that one slow answer, or two, don't count. */
@@ -47,7 +47,7 @@ public final class PeerLatency {
         });
     }
 
-    /** What another address answered, or didn't, says nothing of the one that the city has now. */
+    /** When a city's address changes, the probes of the old one are forgotten. */
     public void leadsTo(City city, Estate.Upstream address) {
         Estate.Upstream before = addresses.put(city, address);
         if (before != null && !before.equals(address)) {
@@ -55,13 +55,13 @@ public final class PeerLatency {
         }
     }
 
-    /** Whether it had answered before, and the last question, begun then or later, wasn't answered. */
+    /** Whether it has answered before, but not the last probe, which began at this time or later. */
     public boolean lost(City city, long since) {
         Way way = ways.get(city);
         return way != null && !way.there() && !way.answers().isEmpty() && way.askedAt() - since >= 0;
     }
 
-    /** For how long every question has gone unanswered. Zero if none was ever answered: the operator may have no way there. */
+    /** For how long no probe has been answered. Zero if none ever was: the operator may have no route there. */
     Duration lostFor(City city) {
         Way way = ways.get(city);
         return way == null || way.answers().isEmpty()
@@ -69,7 +69,7 @@ public final class PeerLatency {
                 : Duration.ofNanos(way.askedAt() - way.missedSince().orElse(way.askedAt()));
     }
 
-    /** Whether the last question was answered. */
+    /** Whether the last probe was answered. */
     public boolean there(City city) {
         return Optional.ofNullable(ways.get(city)).filter(Way::there).isPresent();
     }
@@ -80,17 +80,17 @@ public final class PeerLatency {
         return answers.isEmpty() ? Optional.empty() : Optional.of(answers.get(answers.size() / 2));
     }
 
-    /** Whether it ever has. */
+    /** Whether a probe was ever answered. */
     public boolean answered(City city) {
         return !answers(city).isEmpty();
     }
 
-    /** What is known of all that were asked, whether they answer now or not. */
+    /** The round-trip times of all cities that were probed, whether they answer now or not. */
     public Ways seen() {
         return new Ways(ways.keySet().stream().collect(Collectors.toMap(city -> city, this::roundTrip)));
     }
 
-    /** Whether it is time for the next question. */
+    /** Whether the next probe is due. */
     public boolean due(City city, long now, Duration every) {
         Way way = ways.get(city);
         return way == null || now - way.askedAt() >= every.toNanos();

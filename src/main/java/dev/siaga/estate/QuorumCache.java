@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What the quorum said of one estate at the last look, and for how long this replica has seen what it sees, on its own clock. */
+/** What the quorum said of one estate at the last read, and for how long that has been so, by the operator's clock. */
 public final class QuorumCache implements EstateView.LastRead {
     /** A quorum that has lost its leader answers again within this time. */
     static final Duration ELECTION = Duration.ofSeconds(5);
@@ -25,8 +25,10 @@ public final class QuorumCache implements EstateView.LastRead {
     static final int FIRST_QUESTIONS = 2;
 
     /**
-     * What of the quorum a city goes by: the revision at its last look, and whether it knows that the quorum was set back and hasn't heard of every
-     * city since.
+     * What a city tells the others of its last read.
+     *
+     * @param lookedAt the revision of that read
+     * @param setBack whether it knows that the quorum was restored, and hasn't heard from every city since
      */
     public record Reported(long lookedAt, boolean setBack) {}
 
@@ -37,7 +39,7 @@ public final class QuorumCache implements EstateView.LastRead {
     private final long started;
     private volatile QuorumReading reading = QuorumReading.EMPTY;
     private Optional<Revision> readingRevision = Optional.empty();
-    /** The quorum that this city goes by, or went by before this replica was started. */
+    /** The cluster ID of the quorum that this city trusts, or trusted before this replica started. */
     private Optional<String> remembered = Optional.empty();
 
     private long readAt;
@@ -52,7 +54,7 @@ public final class QuorumCache implements EstateView.LastRead {
     private boolean setBack;
     private long setBackAt;
     private long backInTouch;
-    /** Whether the restore of which others may still tell is one that this replica has outwaited. */
+    /** Whether this replica has already waited out the restore that other cities may still report. */
     private boolean outwaited;
 
     QuorumCache(OperatorClock clock) {
@@ -74,7 +76,7 @@ public final class QuorumCache implements EstateView.LastRead {
         return readingRevision.filter(_ -> readable && since(readAt).compareTo(time) < 0);
     }
 
-    /** Whether this replica has had the estate for so short a time that it needn't know all of it. */
+    /** Whether this replica has only just started to run the estate. */
     public boolean isNew() {
         return since(started).compareTo(PollSchedule.STARTUP_TIMEOUT) < 0;
     }
@@ -85,16 +87,16 @@ public final class QuorumCache implements EstateView.LastRead {
     }
 
     /**
-     * Which quorum the policy's status knows: what the first look is compared with. What comes later this replica notices by itself, and may have
-     * outwaited long before the status says so.
+     * Sets the cluster ID from the policy's status. Only the first read is compared with it: this replica notices a
+     * later restore by itself.
      */
     public synchronized void remember(String cluster) {
         remembered = Optional.of(cluster);
     }
 
     /**
-     * Which quorum the policy's status is to know. One that was set back must have been outwaited first: an operator that is started in between
-     * would find what it expects, and nobody may be there to tell it. Until then, and while the quorum is silent, what is recorded stays.
+     * The cluster ID for the policy's status. A restored quorum is recorded only once the restore has been waited out.
+     * Otherwise an operator that starts in between would not notice it.
      */
     synchronized Optional<String> recordable(Optional<String> recorded) {
         return trusted().or(() -> recorded).or(() -> remembered);
@@ -104,27 +106,31 @@ public final class QuorumCache implements EstateView.LastRead {
         return readingRevision.map(Revision::cluster).filter(id -> !id.isEmpty() && !setBack && silence.isEmpty());
     }
 
-    /** A question is begun, and waits for its answer. */
+    /** A read has begun. */
     public synchronized void asked(long at) {
         renewals.asked(at);
     }
 
-    /** Whether the majority takes so long to answer that one member should be asked how far it has come. */
+    /** Whether a linearizable read takes so long that one member should be asked for its revision. */
     public synchronized boolean wantsGlimpse() {
         return renewals.wantsGlimpse();
     }
 
-    /** A member has just said that, without asking the others. It only dates what a majority tells later. */
+    /**
+     * One member has reported this revision, without asking the others. It serves only to date what a majority says
+     * later.
+     */
     public synchronized void glimpsed(Revision reached) {
         renewals.glimpsed(reached);
     }
 
     /**
-     * Two threads read: an older answer never replaces a newer one. But a question that was asked only after a newer answer had come in
-     * can't be answered from further back, nor by another cluster, unless the quorum was rebuilt. False for what changes nothing.
+     * Two threads read, and an older answer never replaces a newer one. But if a read that began after the newer
+     * answer returns a lower revision, or another cluster ID, the quorum was rebuilt. Returns false if the answer
+     * changes nothing.
      */
     synchronized boolean said(long askedAt, Revision revision, QuorumReading said) {
-        // Out of touch, it may have missed another one.
+        // While the quorum was silent, it may have been restored again.
         outwaited &= silence.isEmpty();
         if (readingRevision.filter(before -> !revision.continues(before)).isPresent()) {
             if (askedAt - readAt < 0) {
@@ -149,7 +155,7 @@ public final class QuorumCache implements EstateView.LastRead {
         reading = said;
         silence = Optional.empty();
         if (said.setBack() && !setBack && !outwaited) {
-            // Whoever was there noticed it; this one has to be told.
+            // Another city has noticed a restore that this replica missed.
             setBack = true;
             setBackAt = clock.nanoTime();
         }
@@ -167,8 +173,8 @@ public final class QuorumCache implements EstateView.LastRead {
     }
 
     /**
-     * What was counted up to now says nothing of the epochs that are forgotten. Of an empty quorum everybody knows that it lost data; one that was
-     * restored from a backup looks as if nothing had happened since.
+     * The times that were counted so far say nothing of the epochs that the quorum has lost. Every city notices an
+     * empty quorum, but a restored one looks as if nothing had happened since its backup.
      */
     private void rebuilt(QuorumReading said) {
         setBack = said.epoch().isPresent();
@@ -178,7 +184,10 @@ public final class QuorumCache implements EstateView.LastRead {
         renewals.forget();
     }
 
-    /** What the quorum says counts again when every city speaks at a time when nothing of before the restore can be left. */
+    /**
+     * A restored quorum is trusted again when no permit from before the restore can still run, and every city has a
+     * heartbeat.
+     */
     synchronized void heard(List<City> cities, Duration quiet) {
         if (setBack
                 && since(setBackAt).compareTo(quiet) >= 0
@@ -207,14 +216,17 @@ public final class QuorumCache implements EstateView.LastRead {
         firstQuestions = Math.max(0, firstQuestions - 1);
     }
 
-    /** What became of a write of this city's. While it was refused others may have been as well, and what they wrote last be old. */
+    /**
+     * Records the result of a write. While this city's writes were refused, those of others may have been too, so
+     * their heartbeats may be old.
+     */
     public synchronized void wrote(QuorumAnswer<?> answer, Timing timing) {
         if (writes.wrote(answer, timing)) {
             backInTouch = readingRevision.map(Revision::number).orElse(backInTouch);
         }
     }
 
-    /** Whether the quorum has taken a write of this city's since then, by the clock that only counts. */
+    /** Whether the quorum has accepted a write of this city since then, by the monotonic clock. */
     public synchronized boolean tookWriteSince(long nanos) {
         return writes.tookSince(nanos);
     }
@@ -261,7 +273,7 @@ public final class QuorumCache implements EstateView.LastRead {
         return reading.oldestBeacon() > backInTouch ? Quorum.View.CURRENT : Quorum.View.CATCHING_UP;
     }
 
-    /** What this city goes by, for those who weren't there when the quorum was set back. */
+    /** For the cities that haven't noticed a restore themselves. */
     public synchronized Reported reported() {
         return new Reported(readingRevision.map(Revision::number).orElse(0L), setBack);
     }
@@ -272,8 +284,8 @@ public final class QuorumCache implements EstateView.LastRead {
     }
 
     /**
-     * How long ago this replica saw the last sign of life of the epoch's holder; zero when there is no epoch yet. The holder's key outlives a
-     * dead holder by its lease, and users don't wait for that to feel it.
+     * How long ago this replica saw the holder's last renewal, or zero without an epoch. The key of a dead holder
+     * stays for a whole lease, but its users notice the outage at once.
      */
     public synchronized Duration holderSilentFor() {
         return reading.epoch().isEmpty() ? Duration.ZERO : renewals.silence();

@@ -18,15 +18,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What this replica knows of the streams from and to its city, beyond the last look. */
+/** What this replica has learned, over several polls, of the replication from and to its city. */
 public final class ReplicationTracker {
     /**
-     * What Patroni reads at the beginning of a loop is in effect at its end, and the renewal of the lock lies in between. Of the loops that were seen to renew since a change,
-     * the first may have read before it; when a third renews, the second has ended.
+     * Patroni reads its configuration, renews its lock, and then applies what it read. The first renewal after a
+     * change may belong to a loop that read the old configuration. At the third, a whole loop has applied the new one.
      */
     private static final int LOOPS = 3;
 
-    private record Deaf(String member, Instant since) {}
+    private record StoppedReceiver(String member, Instant since) {}
 
     private final OperatorClock clock;
     private final DetourSight detours;
@@ -46,7 +46,7 @@ public final class ReplicationTracker {
     private final LoopCount turning = new LoopCount();
     private final LoopCount naming = new LoopCount();
     private Instant namesReadAt = Instant.MAX;
-    private Optional<Deaf> deaf = Optional.empty();
+    private Optional<StoppedReceiver> stoppedReceiver = Optional.empty();
 
     ReplicationTracker(OperatorClock clock) {
         this.clock = clock;
@@ -76,17 +76,17 @@ public final class ReplicationTracker {
      * @param stops within which a Patroni that stands still is ended, with its database
      * @param logsIn whether the CityCluster names a login for PostgreSQL
      */
-    synchronized void seen(Observation looked, int cities, Duration stops, boolean logsIn) {
-        Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
+    synchronized void seen(Observation poll, int cities, Duration stops, boolean logsIn) {
+        Optional<Member.Running> primary = poll.running(Member.Role.PRIMARY);
         long now = clock.nanoTime();
-        detours.seen(looked);
-        stalls.looked(looked);
-        commits.seen(looked, logsIn, stops);
+        detours.seen(poll);
+        stalls.looked(poll);
+        commits.seen(poll, logsIn, stops);
         // What a standby had while commits didn't wait proves nothing: the proof begins again afterwards.
         count(primary.filter(_ -> commits.agrees()));
-        settle(looked, primary, stops, now);
+        settle(poll, primary, stops, now);
         settled = settled.filter(_ -> commits.agrees());
-        Set<String> own = looked.members().stream().map(Member::name).collect(Collectors.toSet());
+        Set<String> own = poll.members().stream().map(Member::name).collect(Collectors.toSet());
         List<String> others = primary.stream()
                 .flatMap(p -> p.followers().caughtUp().stream())
                 .filter(name -> !own.contains(name))
@@ -99,22 +99,22 @@ public final class ReplicationTracker {
             ofReceivers.seen(now);
         }
         fewerThanNeeded = ofReceivers.until(now);
-        if (!looked.receivesNothing()
-                && looked instanceof Observation.Observed look
+        if (!poll.receivesNothing()
+                && poll instanceof Observation.Observed look
                 && look.at().isAfter(silencedAt)) {
             turning.begin();
-            deaf = Optional.empty();
+            stoppedReceiver = Optional.empty();
         }
     }
 
     /**
-     * Patroni has PostgreSQL read its configuration in each of its loops. If they weren't counted, one that makes none
-     * doesn't last.
+     * Patroni reloads PostgreSQL in each loop. The names are in effect after enough loops, or after the time within
+     * which a Patroni that makes no loop is stopped.
      */
-    private void settle(Observation looked, Optional<Member.Running> primary, Duration stops, long now) {
+    private void settle(Observation poll, Optional<Member.Running> primary, Duration stops, long now) {
         Optional<String> told =
-                looked.settings().flatMap(settings -> settings.awaited().names());
-        if (primary.isEmpty() || looked.settings().isPresent() && !told.equals(names)) {
+                poll.settings().flatMap(settings -> settings.awaited().names());
+        if (primary.isEmpty() || poll.settings().isPresent() && !told.equals(names)) {
             names = told;
             namedAt = now;
             settled = Optional.empty();
@@ -122,13 +122,13 @@ public final class ReplicationTracker {
             namesReadAt = Instant.MAX;
         } else if (settled.isEmpty()
                 && (now - namedAt > stops.toNanos()
-                        || looked instanceof Observation.Observed look
+                        || poll instanceof Observation.Observed look
                                 && look.at().isAfter(namesReadAt))) {
             settled = primary.map(Member.Running::position);
         }
     }
 
-    /** Whoever is counted has been since some position of this timeline; a primary that was started anew begins again. */
+    /** Keeps the position from which each synchronous standby has been counted. A new timeline begins again. */
     private void count(Optional<Member.Running> primary) {
         Map<String, Lsn> now = new HashMap<>();
         Map<String, Lsn> before = primary.filter(p -> p.timeline() == countedOn).isPresent() ? counted : Map.of();
@@ -146,26 +146,26 @@ public final class ReplicationTracker {
         }
     }
 
-    /** From now on the configuration lets this city receive nothing: what was seen before says otherwise. */
+    /** The configuration has just disconnected this city. Earlier polls don't show that yet. */
     public synchronized void silenced() {
         silencedAt = clock.now();
     }
 
-    /** The configuration has this city follow somebody, or will in a moment: what was seen or proved up to now of receiving nothing is over. */
+    /** The city is configured to follow again, or is about to be. Any proof that it receives no WAL is void. */
     public synchronized void listens() {
         listensSince = clock.now();
         turning.begin();
-        deaf = Optional.empty();
+        stoppedReceiver = Optional.empty();
     }
 
-    /** Whether the configuration lets this city receive nothing, as far as it hasn't been changed since that look. */
-    public synchronized boolean silent(Observation looked) {
-        return looked.receivesNothing()
-                && looked instanceof Observation.Observed look
+    /** Whether a poll shows the city disconnected, and it hasn't been configured to follow since. */
+    public synchronized boolean silent(Observation poll) {
+        return poll.receivesNothing()
+                && poll instanceof Observation.Observed look
                 && look.at().isAfter(listensSince);
     }
 
-    /** Takes Patroni's lock as it is read now, once the configuration lets the city receive nothing. */
+    /** Counts Patroni's loops by the renewals of its lock, after the city was disconnected. */
     public synchronized Loops turned(String leader, Object lock) {
         Loops loops = turning.read(leader, lock);
         if (loops.enough()) {
@@ -174,7 +174,7 @@ public final class ReplicationTracker {
         return loops;
     }
 
-    /** Takes Patroni's lock as it is read now, while commits may not wait yet for whom the configuration names. */
+    /** Counts Patroni's loops by the renewals of its lock, after the synchronous standbys were changed. */
     public synchronized Loops named(String primary, Object lock) {
         Loops loops = naming.read(primary, lock);
         if (loops.enough()) {
@@ -185,8 +185,8 @@ public final class ReplicationTracker {
 
     /** The engine has proved that this standby leader receives no more WAL. The next poll shows all that it has. */
     public synchronized void receiverStopped(String leader) {
-        if (deaf.filter(d -> d.member().equals(leader)).isEmpty()) {
-            deaf = Optional.of(new Deaf(leader, clock.now()));
+        if (stoppedReceiver.filter(d -> d.member().equals(leader)).isEmpty()) {
+            stoppedReceiver = Optional.of(new StoppedReceiver(leader, clock.now()));
         }
     }
 
@@ -197,15 +197,15 @@ public final class ReplicationTracker {
         }
     }
 
-    /** The member that leads a city which receives nothing, and doesn't stream. */
-    static Optional<String> deaf(Observation observation) {
+    /** The standby leader of a disconnected city, if it doesn't stream. */
+    static Optional<String> disconnectedLeader(Observation observation) {
         return observation
                 .running(Member.Role.STANDBY_LEADER)
                 .filter(m -> !m.streaming() && observation.receivesNothing())
                 .map(Member.Running::name);
     }
 
-    /** Another replica may have seen to it that this city receives nothing: what it has said stands while that is so. */
+    /** Another replica may have disconnected this city. Its report stays valid while the city stays disconnected. */
     Optional<WalReceiverStopped> said(QuorumReading reading, City self, Observation observation) {
         return Optional.ofNullable(reading.beacons().get(self))
                 .filter(_ -> silent(observation))
@@ -213,13 +213,16 @@ public final class ReplicationTracker {
                 .filter(said -> reading.epoch()
                         .filter(last -> last.syncStandbys().suspected() && said.answers(last))
                         .isPresent())
-                .filter(said -> deaf(observation).filter(said.has()::contains).isPresent());
+                .filter(said -> disconnectedLeader(observation)
+                        .filter(said.has()::contains)
+                        .isPresent());
     }
 
-    private Optional<String> certainlyDeaf(Observation observation) {
-        return deaf.filter(d -> observation instanceof Observation.Observed seen
+    private Optional<String> provenDisconnected(Observation observation) {
+        return stoppedReceiver
+                .filter(d -> observation instanceof Observation.Observed seen
                         && seen.at().isAfter(d.since()))
-                .flatMap(d -> deaf(observation).filter(d.member()::equals));
+                .flatMap(d -> disconnectedLeader(observation).filter(d.member()::equals));
     }
 
     synchronized Streams streams(Observation observation, Optional<Duration> holderLost) {
@@ -230,7 +233,7 @@ public final class ReplicationTracker {
                 settled,
                 since(namedAt),
                 holderLost,
-                certainlyDeaf(observation),
+                provenDisconnected(observation),
                 detours.detours(),
                 stalls.stalls(),
                 commits.notWaiting());

@@ -29,7 +29,7 @@ public class Permits {
     /** Absent where any member of the city may hold the lock. */
     static final String MEMBER = "siaga.dev/member";
 
-    /** The epoch, and the time of the planned move by which its city gives it away. */
+    /** The epoch, and the time of the switchover that ends it. */
     static final String HANDING = "siaga.dev/handing";
 
     private final KubernetesClient client;
@@ -59,7 +59,7 @@ public class Permits {
         return replaced(estate, city, expected, next, length).isPresent();
     }
 
-    /** The same; what is stored then can be written over without being read. */
+    /** The same, and returns what is stored, so that the next write needs no read. */
     public Optional<Stored> replaced(EstateKey estate, String city, Stored expected, Permit next, Duration length) {
         return written(
                         render(estate, city, expected, next, length),
@@ -79,9 +79,10 @@ public class Permits {
     }
 
     /**
-     * Writes a permit that has ended once more, as closed and with an end that lies the margin back, so that also a member whose clock is behind may
-     * not renew from now on, nor anybody take the city out of standby. A keeper may have sent an extension just before the end, and a slow API server would take it later: it compares the version
-     * that was read, so after this it is refused. True when it is certain.
+     * Closes a permit that has expired, and moves its end back by the margin. From then on even a member whose clock
+     * is behind can't renew its lock, and nobody can take the city out of standby. A renewal that is still on its way
+     * to a slow API server is refused, because the resource version has changed. Returns true if the write took
+     * effect.
      */
     public boolean seal(EstateState estate, Stored stored) {
         Instant now = estate.clock().now();
@@ -153,7 +154,7 @@ public class Permits {
         return Optional.ofNullable(annotations.get(MEMBER)).filter(name -> !name.isEmpty());
     }
 
-    /** One of an earlier epoch says nothing, as the admission policy reads it. */
+    /** A switchover of an earlier epoch is ignored, as the admission policy ignores it. */
     private static Optional<Instant> handing(Map<String, String> annotations, long epoch) {
         String before = epoch + " ";
         return Optional.ofNullable(annotations.get(HANDING))

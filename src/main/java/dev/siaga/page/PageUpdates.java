@@ -52,7 +52,7 @@ class PageUpdates {
     void start(@Observes @Priority(AFTER_THE_WATCHES) StartupEvent started) {
         if (scheduler.runsTasks() && settings.served()) {
             watches.start(() -> changed = true);
-            scheduler.every("page", TURN, WorkQueue.Priority.BACKGROUND, this::turn);
+            scheduler.every("page", TURN, WorkQueue.Priority.URGENT, this::turn);
         }
     }
 

@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The changes of primacy, each one step that takes effect wholly or not at all and answers whether it did: winning an epoch and giving it
- * back at the quorum, and the permit under an epoch that is won. Safe to repeat, and safe when two replicas do them at once.
+ * The transactions that change an epoch at the quorum, and the first permit of an epoch. Each takes effect wholly or
+ * not at all, and returns whether it did. Each is safe to repeat, also by two replicas at once.
  */
 @Singleton
 public class EpochTransactions {
@@ -50,10 +50,11 @@ public class EpochTransactions {
     }
 
     /**
-     * Tries to win an epoch: nobody holds primacy, or nobody receives from who does, and the epoch's record is still the one the decision was made from.
-     * Who doesn't know what it stands on can't tell what others may keep.
+     * Tries to win an epoch. It fails if the epoch's record has changed since the decision, or if there is a holder
+     * from which another city may still receive. A city whose timeline is unknown must not win: nobody could tell
+     * afterwards which WAL of the others has diverged.
      *
-     * @param seen what the quorum had said before that was decided. What it has said since may be another city's win
+     * @param seen what the quorum had said before the decision. A later reading may show another city's win
      */
     public boolean acquire(EstateState estate, QuorumReading seen, long epoch, String reason) {
         Optional<Sessions.Proof> session = session(estate);
@@ -96,8 +97,9 @@ public class EpochTransactions {
     }
 
     /**
-     * Writes this city's permit under an epoch it has won. The holder's key is compared again, so that an operator that slept since it won
-     * can't act on an epoch that has passed; if it sleeps after this read, the permit it writes has ended before anyone else may act.
+     * Writes this city's permit for an epoch that it has won. The holder's key is compared again, so an operator that
+     * has stalled since its win can't act on a past epoch. If it stalls after that, its permit has expired before
+     * another city may act.
      */
     public boolean writePermit(EstateState estate, long epoch) {
         Optional<Sessions.Proof> session = session(estate);
@@ -123,8 +125,8 @@ public class EpochTransactions {
     }
 
     /**
-     * Gives the key back, and says in the same step where this city stopped and, when that was proved, that it is fenced under the epoch:
-     * what was seen since, such as members on their way back, doesn't undo the proof.
+     * Releases the holder's key. The same transaction says where this city's WAL ends and, if that was proved, that
+     * the city is fenced. A member that starts again afterwards doesn't undo that proof.
      */
     public boolean release(EstateState estate, long epoch, boolean fenced) {
         Optional<Sessions.Proof> session = session(estate);
@@ -159,8 +161,8 @@ public class EpochTransactions {
     }
 
     /**
-     * The decision was made from the end that was known. An extension that was on its way may have come in since, and a member renewed by it: what
-     * was seen before its end proves nothing.
+     * A renewal that was on its way may have extended the permit since the decision, and a member may have renewed its
+     * lock under it. So the proof is checked again, against the permit's final end.
      */
     private boolean provenFenced(EstateState estate) {
         return (estate.permitSight().isFinal() || sealed(estate))
@@ -173,8 +175,9 @@ public class EpochTransactions {
     }
 
     /**
-     * Where the API server refuses the permit, primacy must not stay here for ever. Who extends a permit does so before its end, by less than a lease: what
-     * was on its way then has itself ended a lease later.
+     * If the API server refuses every write of the permit, the city must still release the primary role in the end. A
+     * renewal is sent before the permit's end, and extends it by less than a lease. So one lease after that end, any
+     * such renewal has expired too.
      */
     private boolean sealed(EstateState estate) {
         Permits.Stored stored = PermitRequest.timed(estate, () -> permits.read(estate.key()));
@@ -191,7 +194,9 @@ public class EpochTransactions {
         }
     }
 
-    /** A planned move has come to its end here: no member has an acknowledged write that its successor can't know of. */
+    /**
+     * Whether a switchover is complete here: no member has an acknowledged write that the new primary city may lack.
+     */
     private static boolean planned(EstateState estate, EpochRecord record) {
         return estate.permit() instanceof Permit.Standby
                 && estate.snapshot(estate.clock().now()).tellsEnough(record);
@@ -205,7 +210,10 @@ public class EpochTransactions {
                 .flatMap(e -> e.syncStandbys().leader(estate.self()));
     }
 
-    /** Writes down who has an epoch's commits, or that its holder is suspected: over the record that this was decided from, so that a holder which renews comes first. */
+    /**
+     * Records the synchronous standbys of an epoch, or that its holder is suspected. It fails if the holder has
+     * renewed since the decision.
+     */
     public boolean recordSyncStandbys(EstateState estate, QuorumReading seen, long epoch, SyncStandbySet syncStandbys) {
         return rewrite(estate, seen, epoch, record -> record.received(syncStandbys));
     }
@@ -227,7 +235,7 @@ public class EpochTransactions {
                 .isPresent();
     }
 
-    /** Says now what else is said with the next renewal. */
+    /** Sends the heartbeat now, without waiting for the next renewal. */
     public boolean sendHeartbeat(EstateState estate) {
         return session(estate)
                 .filter(session -> etcd.applied(
@@ -237,7 +245,10 @@ public class EpochTransactions {
                 .isPresent();
     }
 
-    /** Writes down that a planned move is under way, or over; nothing is done in Patroni before this is acknowledged. */
+    /**
+     * Records that a switchover is under way, or over. The database is changed only after the quorum has acknowledged
+     * this.
+     */
     public boolean recordSwitchover(EstateState estate, long epoch, Optional<EpochRecord.Handover> move) {
         QuorumReading seen = estate.reading();
         Optional<EpochRecord> record = seen.epoch().filter(e -> e.epoch() == epoch);
@@ -254,9 +265,9 @@ public class EpochTransactions {
     }
 
     /**
-     * True when the quorum acknowledged, just now, that this city holds the epoch. It writes the record anew, as every renewal does:
-     * survivors count the permit's end from the first sight of that write, so it must lie between the keep-alive and the permit. In the same
-     * step it takes back what this city said of its fence: whoever goes by that finds the record changed.
+     * Returns true if the quorum has just acknowledged that this city holds the epoch. Like a renewal, it rewrites the
+     * epoch's record. The other cities count the permit's end from that write, so it must come between the keep-alive
+     * and the permit. The new heartbeat withdraws an earlier report that this city is fenced.
      */
     private boolean confirmed(EstateState estate, long epoch, Sessions.Proof session) {
         EstateKey key = estate.key();

@@ -24,9 +24,12 @@ import java.util.WeakHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * Renews one estate: the beacon, acknowledged by the quorum in a transaction that proves this city still holds primacy, and only then the
- * permit. The permit ends at the sending of the session's keep-alive plus lease minus margin, so always before the quorum can give primacy
- * to another; it is written over one that still says primary under the same epoch and has not ended, so that a step-down stands.
+ * Renews one estate. First the quorum acknowledges the heartbeat, in a transaction that proves that this city still
+ * holds the epoch. Only then is the permit extended.
+ *
+ * <p>The permit ends one lease, less the margin, after the session's keep-alive was sent. That is always before the
+ * quorum can give the epoch to another city. Only a running permit of the same epoch is extended, so a renewal never
+ * undoes a step-down.
  */
 @Singleton
 public class PermitRenewer {
@@ -52,7 +55,7 @@ public class PermitRenewer {
         this.metrics = metrics;
     }
 
-    /** Reads the permit once, also where no session proves anything: nothing is decided before. */
+    /** Reads the permit once, also without a session at the quorum. Nothing is decided before that. */
     void learn(EstateState estate) {
         if (!estate.permitSight().known()) {
             estate.permitLearned(permits.read(estate.key()).permit());
@@ -89,7 +92,9 @@ public class PermitRenewer {
         return stored;
     }
 
-    /** What this replica wrote needs no second look while it goes by it: whoever has written since is noticed by the next write. */
+    /**
+     * The permit that this replica wrote needn't be read again. If another has written since, the next write fails.
+     */
     private static boolean stands(EstateState estate, Permit last) {
         return last.equals(estate.permit())
                 && last instanceof Permit.Primary held
@@ -98,8 +103,9 @@ public class PermitRenewer {
     }
 
     /**
-     * A permit that was just written is worth no second try: on a busy operator that takes seconds, and the estate would
-     * miss the next round, which it needs. A new replica goes on all the same, to show that it can.
+     * If the permit was just written, there is no second attempt. On a busy operator that takes seconds, and the
+     * estate would miss the next round. A new replica tries again all the same, because it has to show that it can
+     * renew.
      */
     private boolean proveHolding(EstateState estate, Permit stored, Sessions.Proof session, Timing timing) {
         Outcome outcome = proof.attempt(estate, session, timing);
@@ -166,7 +172,7 @@ public class PermitRenewer {
                         QuorumWrites.beacon(estate, estate.report(estate.clock().now()), session)));
     }
 
-    /** Every city writes at each renewal: so each knows at once when the quorum takes no writes. */
+    /** Every city writes at each renewal, so each knows at once when the quorum refuses writes. */
     private QuorumAnswer<TxnResult> send(EstateState estate, Txn txn) {
         QuorumAnswer<TxnResult> answer = lane(estate).write(txn, estate.patience());
         estate.quorum().wrote(answer, estate.estate().timing());
@@ -174,12 +180,12 @@ public class PermitRenewer {
         return answer;
     }
 
-    /** Without a session nothing can be written either: whoever has none may be refused one. */
+    /** A quorum that refuses a session refuses writes, too. */
     void unproven(EstateState estate, QuorumAnswer.Unavailable<?> why) {
         estate.quorum().wrote(why, estate.estate().timing());
     }
 
-    /** Whether that planned move goes on: the record that was just written anew says so. */
+    /** Whether the epoch's record says that this switchover is still under way. */
     private static boolean handsOver(EstateState estate, Instant move) {
         return estate.reading()
                 .epoch()
@@ -188,7 +194,7 @@ public class PermitRenewer {
                 .isPresent();
     }
 
-    /** False when another replica wrote in between.  */
+    /** Returns false if another replica wrote in between. */
     private boolean extend(EstateState estate, Permits.Stored stored, Sessions.Proof session, Timing timing) {
         return extension(estate, stored.permit(), session, timing)
                 .map(next -> write(estate, stored, next, session, timing))
@@ -236,8 +242,8 @@ public class PermitRenewer {
     }
 
     /**
-     * As the first one, or by another replica, whose next turn comes before this one's: two that write in turns would each have to read what the other
-     * wrote.
+     * Whether the permit was written less than half a round ago. If two replicas wrote it in turns, each would have to
+     * read it again every time.
      */
     private static boolean justWritten(Permit.Primary held, Sessions.Proof session, Timing timing) {
         return Duration.between(held.until(), session.sentAt().plus(timing.permit()))

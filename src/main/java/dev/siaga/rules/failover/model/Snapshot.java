@@ -61,17 +61,17 @@ public record Snapshot(
     }
 
     /**
-     * Whether the furthest member that runs has all that this city ever had: the member that was primary last runs again, than which no other has
-     * more. Where it isn't known which that was, all of them must.
+     * Whether the running members have all WAL that this city ever had. That holds if its last primary runs again. If
+     * it isn't known which member that was, all members must run.
      */
     public boolean complete() {
         return lastPrimaries(Member.Running.class::isInstance);
     }
 
     /**
-     * Whether what this city tells is enough for the successor of a planned move: it has all that it ever had, or the successor has each acknowledged write and the last
-     * primary has stopped as it was told. One that nobody has seen since the operator was started may have begun a timeline after a crash, and so may one that was seen on
-     * another than the quorum knows: only when it runs again it shows that.
+     * Whether the target of a switchover can rely on this city's position. Either the city is {@link #complete}, or
+     * the target has every acknowledged write and the last primary has shut down cleanly. That primary must have been
+     * seen on the recorded timeline: otherwise it may have begun another one after a crash.
      */
     public boolean tellsEnough(EpochRecord record) {
         return complete()
@@ -85,7 +85,7 @@ public record Snapshot(
                                 m -> m instanceof Member.Running || m instanceof Member.Stopped s && s.ended());
     }
 
-    /** Whether that is so already, or its database is starting. */
+    /** Whether the city is {@link #complete}, or will be once a starting database runs. */
     public boolean completeSoon() {
         return lastPrimaries(m -> m instanceof Member.Running || m instanceof Member.Stopped s && s.starting());
     }
@@ -121,8 +121,8 @@ public record Snapshot(
     }
 
     /**
-     * True when another city held primacy last, holds it no more, and nothing streams from it any longer: whoever still writes to it is not
-     * heard here, and a connection to it would wait in vain.
+     * True if another city was primary last, has lost the epoch, and streams to this one no more. Clients that are
+     * routed there would only wait for a timeout.
      */
     public boolean lastHolderSilent() {
         return quorum instanceof Quorum.Reachable q
