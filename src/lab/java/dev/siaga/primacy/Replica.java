@@ -54,11 +54,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** One replica of a city's operator, made of the product's own classes; only what they ask is the caller's. */
 public final class Replica {
     public static final EstateKey KEY = new EstateKey("orders", "orders");
-    private static final Duration POLL_INTERVAL = Duration.parse("PT" + FailoverTasks.POLL_INTERVAL);
+    private static final Duration POLL_INTERVAL = defaultPollInterval();
     private static final MeterRegistry METERS = new SimpleMeterRegistry();
     private static final PrimacyMetrics GAUGES = new PrimacyMetrics(METERS);
     private static final RenewalMetrics METRICS = new RenewalMetrics(METERS);
@@ -204,6 +206,14 @@ public final class Replica {
                 scheduler,
                 refusals,
                 POLL_INTERVAL);
+    }
+
+    private static Duration defaultPollInterval() {
+        return Stream.of(FailoverTasks.class.getDeclaredConstructors()[0].getParameters())
+                .flatMap(parameter -> Stream.ofNullable(parameter.getAnnotation(ConfigProperty.class)))
+                .map(setting -> Duration.parse("PT" + setting.defaultValue()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Engine patroni(

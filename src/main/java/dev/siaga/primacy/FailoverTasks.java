@@ -28,8 +28,6 @@ import org.jboss.logging.Logger;
  */
 @Singleton
 class FailoverTasks {
-    static final String POLL_INTERVAL = "0.9S";
-
     private static final Logger LOG = Logger.getLogger(FailoverTasks.class);
     /** Also the shortest time between polls. Patroni answers them from the process that promotes, so more would delay that. */
     private static final Duration TICK = Duration.ofMillis(250);
@@ -59,7 +57,7 @@ class FailoverTasks {
             ReconcileTrigger trigger,
             Scheduler scheduler,
             Refusals refusals,
-            @ConfigProperty(name = "siaga.look-every", defaultValue = POLL_INTERVAL) Duration pollInterval) {
+            @ConfigProperty(name = "siaga.look-every", defaultValue = "0.9S") Duration pollInterval) {
         this.estates = estates;
         this.engine = engine;
         this.checks = Stream.concat(
