@@ -37,6 +37,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.enterprise.inject.Vetoed;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,6 +81,8 @@ final class StandIns {
         }
     }
 
+    /** Quarkus would make a second bean of it, for its inherited observer. */
+    @Vetoed
     static final class Reported extends Refusals {
         private final Replica.Host host;
 
