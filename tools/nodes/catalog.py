@@ -47,6 +47,10 @@ def postgresql() -> list[Layer]:
         "/usr/local/bin/" + name: str(patroni / "bin" / name) for name in ("patroni", "patronictl")})]
 
 
+# The images of CloudNativePG add PostgreSQL's folder at the end of this.
+DEBIAN_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
+
 def database_env() -> dict[str, str]:
     programs = "/usr/lib/postgresql/%s/bin" % os.environ["SIAGA_POSTGRES_VERSION"]
     return {"PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/bin:" + programs, "PG_BIN": programs}
@@ -136,7 +140,8 @@ def cloudnativepg() -> list[Image]:
         Image(["ghcr.io/cloudnative-pg/cloudnative-pg:1.31.0"],
               [DEBIAN, Layer(files={"/" + manager: tool("CLOUDNATIVEPG") / "manager"}, links={"/manager": manager})], ["/manager"], user="65532"),
         # The operator reads PostgreSQL's version from the tag.
-        Image(["lab.invalid/postgresql:" + os.environ["SIAGA_POSTGRES_VERSION"]], [*postgresql(), accounts(26)], user="26", env=database_env()),
+        Image(["lab.invalid/postgresql:" + os.environ["SIAGA_POSTGRES_VERSION"]], [*postgresql(), accounts(26)], user="26",
+              env=database_env() | {"PATH": DEBIAN_PATH + ":" + database_env()["PG_BIN"]}),
     ]
 
 

@@ -208,7 +208,7 @@ final class Breakage {
                 yield Optional.of(world.chance(0.5) ? NOTHING : () -> estate.slowness = 0);
             }
             case CLOUDNATIVEPG_OPERATOR_DOWN -> city.cloudNativePg.map(ClusterOperator::down);
-            case AGENT_CRASH -> member.agent.filter(_ -> kube.answersPatroni()).map(SimAgent::crash);
+            case AGENT_CRASH -> member.agent.map(SimAgent::crash);
             case LOG_SPOILT -> spoilt(member);
             case BALANCER_LATE -> Optional.of(city.balancer.leadsTo(member));
             case REPLAY_HELD -> Optional.of(leads.heldBack(city));

@@ -19,6 +19,9 @@ final class FenceBreak {
     /** The operator can see it. */
     boolean shown;
 
+    /** With CloudNativePG: the agents run, and PostgreSQL was started without the launcher. */
+    boolean withoutLauncher;
+
     private boolean inEffect;
     private boolean asked;
     private OptionalLong confirmed = OptionalLong.empty();

@@ -3,7 +3,6 @@ package dev.siaga.simulation;
 import dev.siaga.adapter.cloudnativepg.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.AgentStatus.State;
 import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
-import dev.siaga.agent.Permission;
 import dev.siaga.cloudnativepg.Instances;
 import dev.siaga.rules.failover.model.CommitSettings;
 import dev.siaga.rules.failover.model.Lsn;
@@ -16,20 +15,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The fencing agent of one instance: the product's {@link Permission}, around a model of its requests and its kills. */
+/** A model of the fencing agent of one instance, and of the launcher that enforces its deadline. */
 final class SimAgent {
     private static final long NOTICED_WITHIN = 25 * World.MS;
     private static final long ENFORCED_WITHIN = 100 * World.MS;
 
+    private static final long UNLIMITED = Long.MAX_VALUE;
+
     private final Member member;
     private final Duration retryTimeout;
     private Process process;
-    private Permission permission;
+
     private boolean serving;
-    /** The file that outlives a restart of the agent. */
-    private boolean disarmed;
-    /** The instance manager that has run a primary. */
-    private Process ranPrimary;
+    /** The launcher's file, which outlives the agent. */
+    private long deadline;
 
     private Optional<DatabaseStatus> lastAnswer = Optional.empty();
     private Process.Answer<Boolean> sleeping = new Process.Answer<>();
@@ -48,9 +47,6 @@ final class SimAgent {
     void start() {
         if (process == null || !process.alive()) {
             process = new Process(world(), "agent-" + member.name);
-            permission = new Permission(
-                    member.estate.mutant.is(Mutant.AGENT_WITHOUT_TIMEOUT) ? Duration.ofDays(1) : retryTimeout);
-            permission.armed(!disarmed);
             lastAnswer = Optional.empty();
             process.spawn(this::askForEver);
         }
@@ -63,11 +59,11 @@ final class SimAgent {
         }
     }
 
-    /** The kubelet starts it again at once. */
+    /** The kubelet starts it again, at once or after a back-off. */
     Runnable crash() {
         if (serving) {
             stop();
-            world().after(world().between(100 * World.MS, World.S), () -> {
+            world().after(world().between(100 * World.MS, world().chance(0.5) ? World.S : 30 * World.S), () -> {
                 if (member.up()) {
                     start();
                 }
@@ -85,7 +81,6 @@ final class SimAgent {
         while (true) {
             boolean answered = ask();
             serving = true;
-            world().after(world().between(0, ENFORCED_WITHIN), this::enforce);
             var waits = new Process.Answer<Boolean>();
             sleeping = waits;
             world().after(answered ? World.S : 50 * World.MS, () -> waits.give(false));
@@ -99,26 +94,33 @@ final class SimAgent {
         if (kube.patronis(kube::lock, timeout).isEmpty()) {
             return false;
         }
-        long sent = process.nanoTime();
+        long extended = world().now()
+                + (member.estate.mutant.is(Mutant.AGENT_WITHOUT_TIMEOUT) ? Duration.ofDays(1) : retryTimeout).toNanos();
         var lease = new SimKube.Lock(member.name, World.BEGAN.plusNanos(world().now() + member.skew), 0);
-        world().after(retryTimeout.toNanos() + ENFORCED_WITHIN, this::enforce);
+
         Optional<Boolean> verdict =
                 kube.patronis(() -> kube.verdict(lease), timeout).flatMap(answer -> answer);
-        verdict.ifPresent(admitted -> permission.answered(sent, admitted));
         if (verdict.equals(Optional.of(false))) {
-            arm(true);
-        } else if (verdict.isPresent() && disarmed == kube.bound) {
+            setDeadline(0);
+            return true;
+        }
+        if (verdict.isPresent() && deadline != UNLIMITED) {
+            setDeadline(extended);
+        }
+        if (verdict.isPresent() && (deadline == UNLIMITED) == kube.bound) {
             // The second request of the product. It is left out where its answer would change nothing.
             Optional<Boolean> bound = kube.patronis(() -> kube.bound, timeout);
-            bound.ifPresent(this::arm);
+            bound.ifPresent(managed -> setDeadline(managed ? extended : UNLIMITED));
             return bound.isPresent();
         }
         return verdict.isPresent();
     }
 
-    private void arm(boolean managed) {
-        disarmed = !managed;
-        permission.armed(managed);
+    private void setDeadline(long next) {
+        deadline = next;
+        if (next != UNLIMITED) {
+            world().after(Math.max(0, next - world().now()) + world().between(0, ENFORCED_WITHIN), this::enforce);
+        }
     }
 
     /** PostgreSQL has been started, or told to promote. */
@@ -127,24 +129,18 @@ final class SimAgent {
     }
 
     private boolean permitted() {
-        return permission.holdsAt(process.nanoTime());
+        return world().now() < deadline;
     }
 
     private void enforce() {
         Postgres database = member.database;
-        if (!serving || !member.up()) {
-            return;
-        }
-        if (database.state != Postgres.State.DOWN && (database.primaryData || database.promoting)) {
-            ranPrimary = member.process;
-        } else if (!database.primaryData) {
-            ranPrimary = null;
-        }
-        if (ranPrimary == member.process
+        if (member.up()
+                && database.state != Postgres.State.DOWN
+                && (database.primaryData || database.promoting)
                 && !permitted()
                 && !member.estate.mutant.is(Mutant.NO_AGENT)
                 && !member.city.fence.inEffect()) {
-            world().trace(() -> member.name + " is killed by its agent");
+            world().trace(() -> member.name + " is stopped by its launcher");
             member.kill();
         }
     }
@@ -154,7 +150,7 @@ final class SimAgent {
         pod.getMetadata().setLabels(Instances.selector(ClusterPorts.CITY));
         pod.getSpec()
                 .setInitContainers(
-                        member.city.fence.shown
+                        member.city.fence.shown && !member.city.fence.withoutLauncher
                                 ? List.of()
                                 : List.of(new ContainerBuilder()
                                         .withName(AgentStatus.CONTAINER)
@@ -173,7 +169,7 @@ final class SimAgent {
 
     /** An answer to a recheck comes with the next request: here the agent only asks sooner. */
     AgentStatus status(String podUid, boolean recheck) {
-        if (recheck && (disarmed || !permitted())) {
+        if (recheck && (deadline == UNLIMITED || !permitted())) {
             sleeping.give(true);
         }
         Postgres database = member.database;
@@ -188,7 +184,8 @@ final class SimAgent {
                 !database.primaryData && database.log != null,
                 database.promoting,
                 permitted(),
-                !permission.armed(),
+                deadline == UNLIMITED,
+                member.city.fence.shown && member.city.fence.withoutLauncher && database.state != Postgres.State.DOWN,
                 retryTimeout,
                 World.BEGAN.plusNanos(world().now() + member.skew),
                 lastAnswer);

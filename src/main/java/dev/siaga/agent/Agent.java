@@ -6,20 +6,23 @@ import dev.siaga.agent.StatusServer.Reply;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** The fencing agent's three jobs: it asks the API server, it enforces the answer, and it reports to the operator. */
+/**
+ * The fencing agent. It extends the {@link Deadline} while the API server admits this instance as primary, and reports
+ * to the operator.
+ */
 public final class Agent {
     /** The argument that starts it instead of the operator. */
     public static final String COMMAND = "agent";
-    /** Shorter than PostgreSQL needs to start or to be promoted. */
-    private static final Duration ENFORCE_EVERY = Duration.ofMillis(25);
-    /** While the instance may be primary, only the end of that matters, and the fence grace has time for it. */
-    private static final Duration PERMITTED_EVERY = Duration.ofMillis(100);
+
+    private static final Duration VERDICT_POLL = Duration.ofMillis(25);
+    private static final Duration SHUTDOWN_POLL = Duration.ofMillis(100);
 
     private static final Duration RECHECK_EVERY = Duration.ofMillis(50);
     private static final Duration RECHECK_WAIT = Duration.ofMillis(200);
@@ -27,21 +30,22 @@ public final class Agent {
     private static final int BACKLOG = 1024;
     private static final int USAGE = 2;
 
-    private final Permission permission;
+    private final Deadline deadline;
     private final PermitCheck check;
-    private final PrimaryFence fence;
+
     private final ShutdownWatch shutdown;
     private final StatusReport report;
     private final ChangeLog verdicts = new ChangeLog();
     private final Semaphore recheck = new Semaphore(0);
-    private volatile long enforcedAt = System.nanoTime();
+    private volatile long aliveAt = System.nanoTime();
 
     private Agent(AgentSettings settings, PodProcesses processes) throws IOException {
-        permission = new Permission(settings.retryTimeout());
-        check = new PermitCheck(settings, permission);
-        fence = new PrimaryFence(settings.data(), processes);
+        var launcher = new Launcher(settings.state());
+        launcher.install();
+        deadline = new Deadline(settings.state());
+        check = new PermitCheck(settings, deadline);
         shutdown = new ShutdownWatch(settings.data(), processes);
-        report = new StatusReport(settings, processes, fence, permission);
+        report = new StatusReport(settings, processes, launcher, deadline);
     }
 
     /** Returns only with the exit code of a failure. */
@@ -53,6 +57,11 @@ public final class Agent {
             if (!processes.shared()) {
                 throw new IllegalArgumentException(
                         "the agent can't see PostgreSQL's processes: set shareProcessNamespace in the Pod");
+            }
+            if (!Files.isWritable(settings.state())) {
+                throw new IllegalArgumentException(
+                        "the Pod has no volume for the launcher at %s: repeat kubectl siaga init --cluster-patch"
+                                .formatted(settings.state()));
             }
             // An agent that has lost a thread must end, so that the kubelet starts it again.
             Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
@@ -70,19 +79,16 @@ public final class Agent {
     }
 
     private void work() throws IOException, InterruptedException {
-        ask(); // an agent that has restarted must not kill a healthy primary before it has asked once
+        ask(); // the kubelet starts the database's container when this agent answers, and a primary needs a deadline
+        // then
         Thread.ofPlatform().daemon().name("permit-check").start(this::askForEver);
         serve();
         while (true) {
-            boolean permitted = permission.holdsAt(System.nanoTime());
-            if (fence.enforce(permitted)) {
-                new ChangeLog().say("This instance may not be primary: killed PostgreSQL and its instance manager.");
-            }
-            if (permitted && shutdown.endConsumers(System.nanoTime())) {
+            if (shutdown.endConsumers(System.nanoTime())) {
                 new ChangeLog().say("Logical consumers held up PostgreSQL's shutdown: ended their walsenders.");
             }
-            enforcedAt = System.nanoTime();
-            Thread.sleep(permitted ? PERMITTED_EVERY : ENFORCE_EVERY);
+            aliveAt = System.nanoTime();
+            Thread.sleep(SHUTDOWN_POLL);
         }
     }
 
@@ -96,27 +102,24 @@ public final class Agent {
                 }
                 ask();
             }
-        } catch (InterruptedException e) {
+        } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private void ask() {
+    private void ask() throws IOException {
         Optional<String> failure = check.ask();
         if (failure.isPresent()) {
             recheck.release();
         }
-        verdicts.say(
-                failure.map(why -> "The API server gave no verdict: " + why).orElseGet(this::verdict));
+        verdicts.say(failure.isPresent() ? "The API server gave no verdict: " + failure.get() : verdict());
     }
 
-    private String verdict() {
-        if (!permission.armed()) {
-            return "Siaga doesn't manage this Cluster, so the agent stops nothing.";
+    private String verdict() throws IOException {
+        if (deadline.isLifted()) {
+            return "Siaga doesn't manage this Cluster, so its primary has no deadline.";
         }
-        return permission.holdsAt(System.nanoTime())
-                ? "This instance may be primary."
-                : "This instance may not be primary.";
+        return deadline.holdsAt(Deadline.now()) ? "This instance may be primary." : "This instance may not be primary.";
     }
 
     private void serve() throws IOException {
@@ -130,11 +133,11 @@ public final class Agent {
         });
     }
 
-    private Reply reply(String target) throws InterruptedException {
+    private Reply reply(String target) throws IOException, InterruptedException {
         return switch (target) {
             case "/liveness" ->
                 new Reply(
-                        System.nanoTime() - enforcedAt < STUCK_AFTER.toNanos()
+                        System.nanoTime() - aliveAt < STUCK_AFTER.toNanos()
                                 ? HttpURLConnection.HTTP_OK
                                 : HttpURLConnection.HTTP_UNAVAILABLE,
                         "{}");
@@ -147,16 +150,16 @@ public final class Agent {
         };
     }
 
-    private Reply status() throws InterruptedException {
+    private Reply status() throws IOException, InterruptedException {
         return new Reply(HttpURLConnection.HTTP_OK, report.now().toString());
     }
 
     /** The caller only makes the agent ask sooner. The verdict is still the API server's. */
-    private void awaitPermission() throws InterruptedException {
+    private void awaitPermission() throws IOException, InterruptedException {
         long end = System.nanoTime() + RECHECK_WAIT.toNanos();
-        while (!(permission.armed() && permission.holdsAt(System.nanoTime())) && System.nanoTime() - end < 0) {
+        while ((deadline.isLifted() || !deadline.holdsAt(Deadline.now())) && System.nanoTime() - end < 0) {
             recheck.release();
-            Thread.sleep(ENFORCE_EVERY);
+            Thread.sleep(VERDICT_POLL);
         }
     }
 }

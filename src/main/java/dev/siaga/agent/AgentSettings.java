@@ -14,7 +14,7 @@ import java.util.Map;
  *
  * @param account the folder with the credentials of the instance's ServiceAccount
  * @param socket where PostgreSQL listens for local sessions
- * @param state a folder that outlives a restart of the agent
+ * @param state the folder of the launcher, which the database's container has on its PATH
  */
 record AgentSettings(
         String cluster,

@@ -41,8 +41,8 @@ final class PermitCheck {
     private static final int TRIES = 3;
 
     private static final Duration BEYOND_EVERY_PERMIT = Duration.ofDays(365);
-    /** An armed agent asks so often whether it must stay armed. A disarmed one asks each time. */
-    private static final Duration DISARM_CHECK_EVERY = Duration.ofSeconds(5);
+    /** So often the agent asks whether Siaga still manages the Cluster. While it doesn't, the agent asks each time. */
+    private static final Duration BINDING_CHECK_EVERY = Duration.ofSeconds(5);
 
     /** An answer of the API server that is neither a yes nor the admission policy's no. */
     private static final class NoVerdict extends IOException {
@@ -58,16 +58,14 @@ final class PermitCheck {
     private record Reply(int status, byte[] body) {}
 
     private final AgentSettings settings;
-    private final Permission permission;
+    private final Deadline deadline;
     private final URI lease;
     private final SSLSocketFactory tls;
-    private final Arming arming;
-    private long disarmCheckAt = System.nanoTime();
+    private Duration bindingCheckAt = Duration.ZERO;
 
-    PermitCheck(AgentSettings settings, Permission permission) throws IOException {
+    PermitCheck(AgentSettings settings, Deadline deadline) throws IOException {
         this.settings = settings;
-        this.permission = permission;
-        this.arming = new Arming(settings.state(), permission);
+        this.deadline = deadline;
         this.lease = settings.apiServer()
                 .resolve("/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s"
                         .formatted(
@@ -77,7 +75,7 @@ final class PermitCheck {
         this.tls = trusting(settings.account().resolve("ca.crt"));
     }
 
-    /** Answers why there is no verdict; empty if the permission has one now. */
+    /** Updates the deadline by the verdict. Without a verdict it leaves the deadline alone, and returns why. */
     Optional<String> ask() {
         for (int tried = 1; ; tried++) {
             try {
@@ -101,22 +99,23 @@ final class PermitCheck {
         if (!(Fields.tree(read.body()) instanceof ObjectNode held)) {
             throw new MalformedAnswer("no Lease");
         }
-        long sent = System.nanoTime();
-        boolean admitted = admits(held, Instant.now());
-        permission.answered(sent, admitted);
-        if (!admitted) {
-            arming.arm();
-        } else if (!permission.armed() || sent - disarmCheckAt >= 0) {
-            checkBinding(held);
-            disarmCheckAt = sent + DISARM_CHECK_EVERY.toNanos();
+        // Counted from before the request, so that a late answer extends nothing.
+        Duration sent = Deadline.now();
+        if (!admits(held, Instant.now())) {
+            deadline.expire();
+            return;
         }
-    }
-
-    private void checkBinding(ObjectNode held) throws IOException {
-        if (admits(held, Instant.now().plus(BEYOND_EVERY_PERMIT))) {
-            arming.disarm();
-        } else {
-            arming.arm();
+        boolean lifted = deadline.isLifted();
+        if (!lifted) {
+            deadline.set(sent.plus(settings.retryTimeout()));
+        }
+        if (lifted || sent.compareTo(bindingCheckAt) >= 0) {
+            if (admits(held, Instant.now().plus(BEYOND_EVERY_PERMIT))) {
+                deadline.lift();
+            } else {
+                deadline.set(sent.plus(settings.retryTimeout()));
+            }
+            bindingCheckAt = sent.plus(BINDING_CHECK_EVERY);
         }
     }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** The processes of the Pod. The agent sees them because the containers share their process namespace and their user. */
 class PodProcesses {
@@ -12,24 +11,12 @@ class PodProcesses {
         return read(pid, "comm").strip().equals("postgres");
     }
 
-    List<ProcessHandle> postgres() {
-        return ProcessHandle.allProcesses()
-                .filter(process -> isPostgres(process.pid()))
-                .toList();
-    }
-
     /** What {@code ps} shows. */
     String title(long pid) {
         return read(pid, "cmdline");
     }
 
-    List<ProcessHandle> instanceManagers() {
-        return ProcessHandle.allProcesses()
-                .filter(process -> read(process.pid(), "cmdline").contains("manager\0instance\0run"))
-                .toList();
-    }
-
-    /** Without a shared namespace the agent is the first process itself, and can stop nothing. */
+    /** Without a shared namespace the agent is the first process itself, and sees no other. */
     boolean shared() {
         return ProcessHandle.current().pid() != 1;
     }

@@ -31,10 +31,6 @@ record Postmaster(long pid, String status, boolean reachable) {
         }
     }
 
-    boolean starting() {
-        return status.isEmpty() || status.equals("starting");
-    }
-
     boolean stopping() {
         return status.equals("stopping");
     }

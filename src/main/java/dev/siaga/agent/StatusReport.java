@@ -3,6 +3,7 @@ package dev.siaga.agent;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.cloudnativepg.AgentStatus.State;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,38 +20,55 @@ final class StatusReport {
 
     private final AgentSettings settings;
     private final PodProcesses processes;
-    private final PrimaryFence fence;
-    private final Permission permission;
+    private final Launcher launcher;
+    private final Deadline deadline;
     private final SharedQuery<ObjectNode> queries;
     private final ChangeLog failures = new ChangeLog();
     private volatile Optional<ObjectNode> lastAnswer = Optional.empty();
 
-    StatusReport(AgentSettings settings, PodProcesses processes, PrimaryFence fence, Permission permission) {
+    StatusReport(AgentSettings settings, PodProcesses processes, Launcher launcher, Deadline deadline) {
         this.settings = settings;
         this.processes = processes;
-        this.fence = fence;
-        this.permission = permission;
+        this.launcher = launcher;
+        this.deadline = deadline;
         var query = new DatabaseQuery(settings.socket());
         this.queries = new SharedQuery<>(query::ask, query::disconnect);
         Thread.ofPlatform().daemon().name("query").start(queries::work);
     }
 
-    /** The permission is read first, and the files last: then no promotion slips between what is reported. */
-    ObjectNode now() throws InterruptedException {
+    /** The deadline is read first, and the files last: then no promotion slips between what is reported. */
+    ObjectNode now() throws IOException, InterruptedException {
         ObjectNode status = JsonNodeFactory.instance
                 .objectNode()
                 .put("podUid", settings.podUid())
                 .put("retryTimeoutMillis", settings.retryTimeout().toMillis())
-                .put("disarmed", !permission.armed())
-                .put("permitted", permission.holdsAt(System.nanoTime()));
+                .put("disarmed", deadline.isLifted())
+                .put("permitted", deadline.holdsAt(Deadline.now()));
         Optional<ObjectNode> answer = running() ? ask() : Optional.empty();
         State state = answer.isPresent() ? State.RUNNING : withoutAnswer();
         Optional<ObjectNode> last = answer.or(() -> lastAnswer).filter(_ -> state != State.NO_DATA);
         lastAnswer = last;
         last.ifPresent(database -> status.set("database", database));
+        Optional<Postmaster> postmaster = postmaster();
+        Optional<Launcher.Watched> watched =
+                postmaster.isPresent() ? launcher.watched(postmaster.get().pid()) : Optional.empty();
+        boolean promoteFile = Files.exists(settings.data().resolve("promote"));
+        boolean standby = watched.filter(Launcher.Watched::primary).isEmpty()
+                && Files.exists(settings.data().resolve("standby.signal"));
         return status.put("state", state.name())
-                .put("promoting", fence.promoting())
-                .put("standby", fence.standby())
+                // PostgreSQL removes that file before the promotion is over.
+                .put(
+                        "promoting",
+                        promoteFile
+                                || standby
+                                        && watched.filter(Launcher.Watched::toldToPromote)
+                                                .isPresent())
+                .put("standby", standby)
+                .put(
+                        "unguarded",
+                        postmaster.isPresent()
+                                && watched.isEmpty()
+                                && postmaster().map(Postmaster::pid).equals(postmaster.map(Postmaster::pid)))
                 .put("clockMillis", System.currentTimeMillis());
     }
 

@@ -31,7 +31,7 @@ final class StatusServer {
 
     interface Handler {
         /** @param target the path with its query */
-        Reply get(String target) throws InterruptedException;
+        Reply get(String target) throws IOException, InterruptedException;
     }
 
     private final ServerSocket listener;

@@ -89,7 +89,9 @@ public class ClusterPoller {
                         .toList());
         settings.ifPresent(known -> estate.health()
                 .engineFault(
-                        agentFault(estate, cluster.get(), pods.get(), known).or(() -> disarmed(estate, reports)),
+                        agentFault(estate, cluster.get(), pods.get(), known)
+                                .or(() -> unguarded(reports))
+                                .or(() -> disarmed(estate, reports)),
                         fault(estate, cluster.get(), known)));
         estate.observed(new Observation.Observed(at, members, settings, Polls.recordPrimary(estate, members)));
         if (cluster.isPresent()
@@ -202,6 +204,15 @@ public class ClusterPoller {
                 Optional.empty(),
                 Observation.Writes.OPEN,
                 cluster.syncStandbys());
+    }
+
+    private static Optional<String> unguarded(List<InstanceReport> reports) {
+        return reports.stream()
+                .filter(report -> report.status().filter(AgentStatus::unguarded).isPresent())
+                .findFirst()
+                .map(report ->
+                        "PostgreSQL runs without Siaga's launcher in %s, so nothing stops it: use an image that has /usr/local/sbin first on its PATH, and restart that instance"
+                                .formatted(report.member().name()));
     }
 
     /** An agent arms itself a moment after the adoption, when it finds the admission policy in force. */

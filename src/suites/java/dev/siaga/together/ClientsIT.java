@@ -12,6 +12,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.slo.RecordedReaderIT",
             "dev.siaga.city.SettingsClientIT",
             "dev.siaga.agent.ShutdownWatchIT",
+            "dev.siaga.agent.PostgresLauncherIT",
             "dev.siaga.page.PictureIT",
             "dev.siaga.install.QuorumRolesIT"
         })

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class PermitCheckIT {
 
     private KubernetesClient client;
     private AgentSettings settings;
-    private Permission permission;
+    private Deadline deadline;
     private PermitCheck check;
 
     @Test
@@ -62,14 +63,17 @@ class PermitCheckIT {
 
             create(LEASE);
             HasMetadata binding = create(BINDING);
-            askUntil("to arm itself", () -> permission.armed() && permission.holdsAt(System.nanoTime()));
+            askUntil("to arm itself", () -> stopsWithoutAnswer() && holdsIn(Duration.ZERO));
             city.killApi();
             restart();
             assertTrue(check.ask().isPresent());
-            assertFalse(permission.holdsAt(System.nanoTime()), "it is managed, and has no API server");
+            Patience.until(
+                    "the deadline to pass without an API server",
+                    RETRY_TIMEOUT.multipliedBy(2),
+                    () -> check.ask().isPresent() && !holdsIn(Duration.ZERO));
 
             city.startApi();
-            askUntil("to have its permission again", () -> permission.holdsAt(System.nanoTime()));
+            askUntil("to have its permission again", () -> holdsIn(Duration.ZERO));
             assertTrue(stopsWithoutAnswer());
             client.resource(binding).delete();
             askUntil("to disarm itself again", () -> !stopsWithoutAnswer());
@@ -77,12 +81,20 @@ class PermitCheckIT {
     }
 
     private boolean stopsWithoutAnswer() {
-        return !permission.holdsAt(System.nanoTime() + RETRY_TIMEOUT.toNanos());
+        return !holdsIn(RETRY_TIMEOUT);
+    }
+
+    private boolean holdsIn(Duration time) {
+        try {
+            return deadline.holdsAt(Deadline.now().plus(time));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void restart() throws IOException {
-        permission = new Permission(RETRY_TIMEOUT);
-        check = new PermitCheck(settings, permission);
+        deadline = new Deadline(settings.state());
+        check = new PermitCheck(settings, deadline);
     }
 
     private void askUntil(String what, BooleanSupplier done) {

@@ -77,6 +77,16 @@ class BrokenFenceTest {
         assertTrue(estate.witness.record().orElseThrow().fenceWorks());
     }
 
+    @Test
+    void an_instance_that_runs_without_the_launcher_is_recorded_as_a_broken_fence() {
+        SimEstate estate = Histories.first(Estate.Commits.ALONE, SimEngine.CLOUDNATIVEPG, Mutant.NONE, _ -> true);
+        estate.cities.forEach(city -> city.fence.withoutLauncher = true);
+
+        withoutFence(estate);
+
+        assertFalse(estate.witness.record().orElseThrow().fenceWorks());
+    }
+
     private static SimCity withoutFence(SimEstate estate) {
         SimCity city = atRest(estate);
         strike(estate, Fault.FENCE_BROKEN, city);

@@ -6,18 +6,20 @@ import java.time.Duration;
 /** The JSON patch by which CloudNativePG adds the fencing agent to the Pod of each instance. */
 public final class AgentSidecar {
     public static final String ANNOTATION = "cnpg.io/podPatch";
-    public static final String STATE = "/var/run/siaga-agent";
+    public static final String STATE = "/var/run/siaga-fence";
     /** The volume with the ServiceAccount's token. The Pods have it from CloudNativePG 1.31 on. */
     public static final String ACCOUNT_VOLUME = "kube-api-access";
 
     /**
      * As an init container that restarts, it runs before PostgreSQL starts and until that has ended. PGAPPNAME makes a
-     * designated primary stream under its Pod's name. The agent's state is in memory, so that no crash of the Node brings an old one back.
+     * designated primary stream under its Pod's name. The launcher is mounted at the first folder of the image's PATH,
+     * which a patch can't extend. Its files are in memory, so that a stalled disk can't delay it.
      */
     private static final String PATCH = """
             [{"op": "add", "path": "/spec/shareProcessNamespace", "value": true},
              {"op": "add", "path": "/spec/containers/0/env/-", "value": {"name": "PGAPPNAME", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}},
              {"op": "add", "path": "/spec/volumes/-", "value": {"name": "%1$s", "emptyDir": {"medium": "Memory", "sizeLimit": "1Mi"}}},
+             {"op": "add", "path": "/spec/containers/0/volumeMounts/-", "value": {"name": "%1$s", "mountPath": "/usr/local/sbin"}},
              {"op": "add", "path": "/spec/initContainers/-", "value": {
                "name": "%1$s", "image": %2$s, "imagePullPolicy": "IfNotPresent", "restartPolicy": "Always",
                "args": ["agent", "--retry-timeout=%3$ds"],

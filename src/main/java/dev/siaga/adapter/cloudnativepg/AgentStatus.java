@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param promoting whether PostgreSQL was told to promote, and is still in recovery
  * @param permitted whether the agent lets the instance be primary now
  * @param disarmed whether it stops nothing, because it knows of no admission policy for its Cluster
+ * @param unguarded whether PostgreSQL runs without the launcher's watcher, so that no deadline would stop it
  * @param database the last answer of PostgreSQL. It is current only in the state {@link State#RUNNING}
  */
 public record AgentStatus(
@@ -23,6 +24,7 @@ public record AgentStatus(
         boolean promoting,
         boolean permitted,
         boolean disarmed,
+        boolean unguarded,
         Duration retryTimeout,
         Instant clock,
         Optional<DatabaseStatus> database) {
@@ -50,6 +52,7 @@ public record AgentStatus(
                 answer.flag("promoting"),
                 answer.flag("permitted"),
                 answer.flag("disarmed"),
+                answer.flag("unguarded"),
                 Duration.ofMillis(required(answer, "retryTimeoutMillis")),
                 Instant.ofEpochMilli(required(answer, "clockMillis")),
                 answer.object("database").map(DatabaseStatus::parse));
