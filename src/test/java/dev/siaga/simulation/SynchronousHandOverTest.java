@@ -49,7 +49,11 @@ class SynchronousHandOverTest {
         pass(estate, 30);
 
         strike(estate, Fault.BALANCER_DOWN, old);
-        pass(estate, 120);
+        pass(estate, 10);
+        // Only until commits return: a slow restart of the new primary may cause another failover later.
+        for (int second = 0; second < 110 && estate.world.now() - estate.lastWrite > World.S; second++) {
+            pass(estate, 1);
+        }
 
         assertDecided("StepDown/PrimaryUnreachable", estate);
         assertReplacedWithoutLoss(estate, old);
