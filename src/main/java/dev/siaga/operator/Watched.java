@@ -100,7 +100,7 @@ public final class Watched<T extends HasMetadata> {
     }
 
     public boolean isListed() {
-        return informer.hasSynced();
+        return listed.isDone() || informer.hasSynced();
     }
 
     /** All of them; empty until they were listed. */

@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * known addresses stay in use while DNS fails: a server isn't gone because the resolver is.
  */
 public final class DnsCache {
-    public static final DnsCache SYSTEM = new DnsCache(InetAddress::getAllByName, () -> System.nanoTime());
+    public static final DnsCache SYSTEM = new DnsCache(InetAddress::getAllByName, () -> System.nanoTime(), null);
 
     /** How long a caller that may block waits for a name that has never had an address. */
     static final Duration FIRST_LOOKUP = Duration.ofSeconds(5);
@@ -52,13 +52,10 @@ public final class DnsCache {
     /** Made at the first lookup: a native executable makes its constants when it is built. */
     private Executor threads;
 
-    DnsCache(Resolver resolver, LongSupplier nanoTime) {
+    /** @param threads null for a pool of its own */
+    public DnsCache(Resolver resolver, LongSupplier nanoTime, Executor threads) {
         this.resolver = resolver;
         this.nanoTime = nanoTime;
-    }
-
-    public DnsCache(Resolver resolver, LongSupplier nanoTime, Executor threads) {
-        this(resolver, nanoTime);
         this.threads = threads;
     }
 

@@ -27,7 +27,7 @@ class DnsCacheTest {
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicInteger lookups = new AtomicInteger();
     private volatile CompletableFuture<List<InetAddress>> answer = CompletableFuture.completedFuture(FIRST);
-    private final DnsCache cache = new DnsCache(this::lookUp, nanos::get);
+    private final DnsCache cache = new DnsCache(this::lookUp, nanos::get, null);
 
     private InetAddress[] lookUp(String host) throws UnknownHostException {
         lookups.incrementAndGet();
