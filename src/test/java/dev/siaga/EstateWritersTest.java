@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import dev.siaga.estate.CityHealth;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.EstateView;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -73,15 +73,16 @@ class EstateWritersTest {
     @Test
     void each_setter_is_called_from_one_room() {
         Map<String, Set<String>> shared = new TreeMap<>();
-        PARTS.stream()
-                .flatMap(part -> Production.CLASSES.get(part).getMethods().stream())
-                .filter(method -> method.getRawReturnType().isEquivalentTo(void.class))
-                .forEach(setter -> shared.put(
-                        setter.getOwner().getSimpleName() + "." + setter.getName(),
-                        setter.getAccessesToSelf().stream()
-                                .map(access -> room(access.getOriginOwner()))
-                                .filter(room -> !room.equals("estate"))
-                                .collect(Collectors.toCollection(TreeSet::new))));
+        for (Class<?> part : PARTS) {
+            for (JavaMethod method : Production.CLASSES.get(part).getMethods()) {
+                if (method.getRawReturnType().isEquivalentTo(void.class)) {
+                    Set<String> rooms =
+                            shared.computeIfAbsent(part.getSimpleName() + "." + method.getName(), _ -> new TreeSet<>());
+                    method.getAccessesToSelf().forEach(access -> rooms.add(room(access.getOriginOwner())));
+                    rooms.remove("estate");
+                }
+            }
+        }
         shared.values().removeIf(rooms -> rooms.size() < 2);
 
         // These three take a signal from whoever notices it. Their order doesn't matter.
