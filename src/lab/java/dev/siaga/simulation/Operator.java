@@ -12,7 +12,6 @@ import dev.siaga.primacy.Replica;
 import dev.siaga.quorum.Sessions;
 import dev.siaga.rules.failover.FailoverDecider;
 import dev.siaga.rules.failover.RuleResult;
-import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
@@ -291,9 +290,5 @@ final class Operator implements Replica.Host {
                 return true;
             });
         }
-    }
-
-    static boolean fenced(Snapshot s) {
-        return Fence.closed(s.permit(), s.observation(), s.now(), s.estate().timing());
     }
 }

@@ -79,8 +79,8 @@ public final class Agent {
     }
 
     private void work() throws IOException, InterruptedException {
-        ask(); // the kubelet starts the database's container when this agent answers, and a primary needs a deadline
-        // then
+        // The database's container starts when this agent answers, and a primary needs a deadline then.
+        ask();
         Thread.ofPlatform().daemon().name("permit-check").start(this::askForEver);
         serve();
         while (true) {

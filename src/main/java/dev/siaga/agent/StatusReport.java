@@ -49,27 +49,25 @@ final class StatusReport {
         Optional<ObjectNode> last = answer.or(() -> lastAnswer).filter(_ -> state != State.NO_DATA);
         lastAnswer = last;
         last.ifPresent(database -> status.set("database", database));
-        Optional<Postmaster> postmaster = postmaster();
-        Optional<Launcher.Watched> watched =
-                postmaster.isPresent() ? launcher.watched(postmaster.get().pid()) : Optional.empty();
+        putRole(status);
+        return status.put("state", state.name()).put("clockMillis", System.currentTimeMillis());
+    }
+
+    private void putRole(ObjectNode status) throws IOException {
+        Optional<Long> pid = postmaster().map(Postmaster::pid);
+        Optional<Launcher.Watched> watched = pid.isPresent() ? launcher.watched(pid.get()) : Optional.empty();
         boolean promoteFile = Files.exists(settings.data().resolve("promote"));
         boolean standby = watched.filter(Launcher.Watched::primary).isEmpty()
                 && Files.exists(settings.data().resolve("standby.signal"));
-        return status.put("state", state.name())
-                // PostgreSQL removes that file before the promotion is over.
-                .put(
-                        "promoting",
-                        promoteFile
-                                || standby
-                                        && watched.filter(Launcher.Watched::toldToPromote)
-                                                .isPresent())
+        // PostgreSQL removes the promote file before the promotion is over.
+        boolean toldToPromote = watched.filter(Launcher.Watched::toldToPromote).isPresent();
+        // A postmaster that has ended meanwhile needs no watcher.
+        boolean unguarded = pid.isPresent()
+                && watched.isEmpty()
+                && postmaster().map(Postmaster::pid).equals(pid);
+        status.put("promoting", promoteFile || standby && toldToPromote)
                 .put("standby", standby)
-                .put(
-                        "unguarded",
-                        postmaster.isPresent()
-                                && watched.isEmpty()
-                                && postmaster().map(Postmaster::pid).equals(postmaster.map(Postmaster::pid)))
-                .put("clockMillis", System.currentTimeMillis());
+                .put("unguarded", unguarded);
     }
 
     private boolean running() {
