@@ -8,6 +8,7 @@ import dev.siaga.city.NoNodes;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.city.WayWatcher;
 import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateMapping;
@@ -174,7 +175,7 @@ public final class Replica {
         var reader = new QuorumReader(estates, etcd, clock, _ -> parsed.parser);
         var renewer = new PermitRenewer(etcd, sessions, permits, reader, METRICS);
         var moves = new Moves(etcd, sessions);
-        Engine engine = StandIns.watched(
+        Engines engine = StandIns.watched(
                 insteadOfPatroni.apply(vanished).orElseGet(() -> patroni(patroni, members, api, moves, scheduler)),
                 host);
         var gate = new GatedExecutor(

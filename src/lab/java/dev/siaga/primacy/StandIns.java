@@ -6,7 +6,7 @@ import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.city.PodSelection;
 import dev.siaga.city.VanishedPods;
 import dev.siaga.engine.Engine;
-import dev.siaga.engine.EngineSelector;
+import dev.siaga.engine.Engines;
 import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
@@ -38,6 +38,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.Vetoed;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,19 +55,22 @@ final class StandIns {
     private StandIns() {}
 
     /** Shows the host each order. Patroni's own checks need SQL and a PostgreSQL operator, which aren't simulated. */
-    static Engine watched(Engine engine, Replica.Host host) {
-        return new EngineSelector(engine, engine) {
-            @Override
-            public Optional<String> execute(EstateState estate, Order order) {
-                host.ordered(order);
-                return engine.execute(estate, order);
-            }
-
-            @Override
-            public List<Check> checks() {
-                return engine instanceof PatroniEngine ? List.of() : engine.checks();
-            }
-        };
+    static Engines watched(Engine engine, Replica.Host host) {
+        var watched = (Engine) Proxy.newProxyInstance(
+                Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("checks") && engine instanceof PatroniEngine) {
+                        return List.of();
+                    }
+                    if (arguments != null && arguments[arguments.length - 1] instanceof Order order) {
+                        host.ordered(order);
+                    }
+                    try {
+                        return method.invoke(engine, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+        return new Engines(watched, watched);
     }
 
     static final class Elected extends Lead {

@@ -55,7 +55,7 @@ enum Mutant {
     FORGET_LINEAGE,
     /** Nobody knows what the winners of epochs stood on. */
     FORGET_WINS,
-    /** Whoever comes in touch with the quorum goes at once by what it finds there. */
+    /** A city that reconnects to the quorum doesn't wait for new heartbeats. OldHeartbeatsTest shows it. */
     TRUST_OLD_BEACONS,
     /** An operator that is started doesn't know which quorum its city went by. Random faults hardly ever show it: RestoredQuorumTest does. */
     FORGET_QUORUM,

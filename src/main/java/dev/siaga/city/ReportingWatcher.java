@@ -3,7 +3,7 @@ package dev.siaga.city;
 import dev.siaga.adapter.postgres.PostgresProbe;
 import dev.siaga.api.v1alpha1.CityClusterSpec;
 import dev.siaga.api.v1alpha1.CityReporting;
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 /** Finds out whether the city's reporting database answers. Its members are asked with all the others when the city is observed. */
 @Singleton
 class ReportingWatcher implements Watcher {
-    private final Engine engine;
+    private final Engines engines;
     private final PostgresProbe probe;
 
-    ReportingWatcher(Engine engine, PostgresProbe probe) {
-        this.engine = engine;
+    ReportingWatcher(Engines engines, PostgresProbe probe) {
+        this.engines = engines;
         this.probe = probe;
     }
 
@@ -40,7 +40,8 @@ class ReportingWatcher implements Watcher {
     }
 
     private Finding ofMembers(EstateState estate, Map<String, String> labels) {
-        return engine.pods(estate.local())
+        return engines.of(estate)
+                .pods(estate.local())
                 .map(pods -> pods.stream()
                         .filter(pod -> carries(pod, labels))
                         .map(pod -> pod.getMetadata().getName())

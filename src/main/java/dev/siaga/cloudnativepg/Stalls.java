@@ -9,7 +9,6 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Stall;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Finds a designated primary that receives no WAL, and whether the primary city still has what it needs. Replicas inside
@@ -36,19 +35,18 @@ final class Stalls {
                         && cluster.get().replica())
                 .findFirst();
         Optional<Stall.Place> place = leader.flatMap(report -> place(estate, cluster.get(), report));
-        // A human who delays or pauses a replay wants the old data, for example to rescue rows from it.
+
         boolean wanted = cluster.get().delayed()
                 || reports.stream()
                         .flatMap(report -> report.database().flatMap(DatabaseStatus::standby).stream())
                         .anyMatch(DatabaseStatus.Standby::replayPaused);
-        Optional<Stall.Place> removed = place.filter(at -> !wanted
-                && Polls.oldestWalOfPrimary(
-                                estate, estate.snapshot(estate.clock().now()))
-                        .filter(oldest -> oldest.aheadOf(at.position()) > 0)
-                        .isPresent());
         estate.replication()
                 .stalls()
-                .seen(place.stream().toList(), removed.map(Set::of).orElse(Set.of()));
+                .seen(
+                        place.stream().toList(),
+                        _ -> Polls.oldestWalOfPrimary(
+                                estate, estate.snapshot(estate.clock().now())),
+                        wanted);
     }
 
     /** Each vain try looks like a stream for a moment. So a stall ends only when the instance has received something. */

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Which of the city's members receive no WAL, and since when. Only time between two looks counts. */
 public final class StallSight {
@@ -29,7 +31,25 @@ public final class StallSight {
         this.clock = clock;
     }
 
-    /** @param unkept those of the places from which on nothing keeps the WAL */
+    /**
+     * Records the members that receive no WAL now.
+     *
+     * @param oldestWal where the WAL begins that a member's source still has; empty if that is unknown
+     * @param oldDataWanted a human has delayed or paused the replay, for example to rescue rows. Then nothing is cloned
+     */
+    public void seen(List<Stall.Place> places, Function<Stall.Place, Optional<Lsn>> oldestWal, boolean oldDataWanted) {
+        seen(
+                places,
+                places.stream()
+                        .filter(place -> !oldDataWanted
+                                && oldestWal
+                                        .apply(place)
+                                        .filter(oldest -> oldest.aheadOf(place.position()) > 0)
+                                        .isPresent())
+                        .collect(Collectors.toSet()));
+    }
+
+    /** @param unkept the places whose WAL nobody has any more */
     public synchronized void seen(List<Stall.Place> places, Set<Stall.Place> unkept) {
         long now = clock.nanoTime();
         since.keySet().retainAll(places);

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Finds members that receive no WAL, and whether their source still keeps it. The primary's city tells the others what
@@ -71,16 +70,10 @@ class StallWatcher implements Watcher {
                 awaited || !places.isEmpty() ? notes.retention(estate.local(), leader.name()) : Optional.empty();
         retention.ifPresent(known -> estate.members().starts().replay().delayed(known.delayed()));
         Optional<Lsn> kept = retention.flatMap(Retention::from);
-        // A human who delays or pauses a replay wants the old data, for example to rescue rows from it.
+
         boolean wanted = retention.filter(known -> !known.delayed()).isEmpty()
                 || said.values().stream().anyMatch(MemberStatus::replayPaused);
-        Set<Stall.Place> unkept = places.stream()
-                .filter(place -> !wanted
-                        && (place.leads() ? byPrimary : kept)
-                                .filter(from -> from.aheadOf(place.position()) > 0)
-                                .isPresent())
-                .collect(Collectors.toSet());
-        estate.replication().stalls().seen(places, unkept);
+        estate.replication().stalls().seen(places, place -> place.leads() ? byPrimary : kept, wanted);
         estate.health().keepsWal(kept.filter(_ -> awaited));
     }
 

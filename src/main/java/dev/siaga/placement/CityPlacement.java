@@ -3,7 +3,7 @@ package dev.siaga.placement;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.city.CityNodes;
 import dev.siaga.city.Membership;
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateView;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Refusals;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public class CityPlacement {
     static final String MEMBERS = "members";
 
-    private final Engine engine;
+    private final Engines engines;
     private final GroupKeeper keeper;
     private final ServiceGroups services;
     private final DisruptionBudgets budgets;
@@ -33,13 +33,13 @@ public class CityPlacement {
     private final Refusals refusals;
 
     CityPlacement(
-            Engine engine,
+            Engines engines,
             GroupKeeper keeper,
             ServiceGroups services,
             DisruptionBudgets budgets,
             PlacementIncidents incidents,
             Refusals refusals) {
-        this.engine = engine;
+        this.engines = engines;
         this.keeper = keeper;
         this.services = services;
         this.budgets = budgets;
@@ -89,7 +89,7 @@ public class CityPlacement {
                 .filter(Member.Running.class::isInstance)
                 .map(Member::name)
                 .collect(Collectors.toSet());
-        return engine.pods(estate.local()).orElse(List.of()).stream()
+        return engines.of(estate).pods(estate.local()).orElse(List.of()).stream()
                 .filter(pod -> !Membership.noted(pod))
                 .map(pod -> pod.getMetadata().getName())
                 .filter(name -> !answering.contains(name))
@@ -112,11 +112,12 @@ public class CityPlacement {
     /** Empty until the members' Pods were listed. */
     private Optional<Group> group(EstateView estate) {
         LocalCity city = estate.local();
-        return engine.pods(city)
+        return engines.of(city)
+                .pods(city)
                 .map(pods -> new Group(
                         estate.key(),
                         MEMBERS,
-                        engine.selector(city),
+                        engines.of(city).selector(city),
                         Optional.of(city.placing().minAvailable()),
                         city.placing().repair(),
                         estate.estate().dryRun(),

@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.adapter.etcd.QuorumCertificates;
 import dev.siaga.adapter.wire.Validity;
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateView;
 import dev.siaga.operator.Scheduler;
@@ -25,14 +25,14 @@ class CertificateMetrics {
     private static final Duration EVERY = Duration.ofSeconds(30);
 
     private final EstateRegistry estates;
-    private final Engine engine;
+    private final Engines engines;
     private final QuorumCertificates quorum;
     private final Gauges begins;
     private final Gauges ends;
 
-    CertificateMetrics(EstateRegistry estates, Engine engine, QuorumCertificates quorum, MeterRegistry registry) {
+    CertificateMetrics(EstateRegistry estates, Engines engines, QuorumCertificates quorum, MeterRegistry registry) {
         this.estates = estates;
-        this.engine = engine;
+        this.engines = engines;
         this.quorum = quorum;
         this.begins = new Gauges(
                 registry,
@@ -52,7 +52,8 @@ class CertificateMetrics {
         quorum.authority().ifPresent(authority -> all.put(tags("quorum-authority", "", ""), authority));
         estates.all().stream()
                 .map(EstateView::local)
-                .forEach(city -> engine.certificates(city)
+                .forEach(city -> engines.of(city)
+                        .certificates(city)
                         .forEach(found ->
                                 all.put(tags(found.kind(), city.namespace(), found.member()), found.validity())));
         begins.tell(seconds(all, Validity::from));

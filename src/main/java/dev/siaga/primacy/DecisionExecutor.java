@@ -3,7 +3,7 @@ package dev.siaga.primacy;
 import static dev.siaga.primacy.Outcome.DONE;
 import static dev.siaga.primacy.Outcome.doneIf;
 
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
@@ -41,16 +41,16 @@ class DecisionExecutor {
 
     private final EpochTransactions primacy;
     private final StandingBy standingBy;
-    private final Engine engine;
+    private final Engines engines;
     private final Moves moves;
     private final LossReport loss;
 
-    DecisionExecutor(EpochTransactions primacy, StandingBy standingBy, Engine engine, Moves moves) {
+    DecisionExecutor(EpochTransactions primacy, StandingBy standingBy, Engines engines, Moves moves) {
         this.primacy = primacy;
         this.standingBy = standingBy;
-        this.engine = engine;
+        this.engines = engines;
         this.moves = moves;
-        this.loss = new LossReport(engine, moves);
+        this.loss = new LossReport(engines, moves);
     }
 
     /** @param basis what the quorum had said before the decision was made: another thread may have read on since */
@@ -134,7 +134,7 @@ class DecisionExecutor {
     }
 
     private Outcome order(EstateState estate, Order order) {
-        return Outcome.of(engine.execute(estate, order));
+        return Outcome.of(engines.of(estate).execute(estate, order));
     }
 
     private Outcome recordLoss(EstateState estate, long epoch, Optional<Divergence> divergence) {
@@ -179,7 +179,7 @@ class DecisionExecutor {
 
     /** The city's position counts only when a poll shows that it receives nothing. Writes wait for that, so it polls at once. */
     private boolean pollShowsStop(EstateState estate) {
-        engine.poll(estate);
+        engines.of(estate).poll(estate);
         return estate.snapshot(estate.clock().now()).streams().stoppedReceiver().isPresent();
     }
 
@@ -253,7 +253,7 @@ class DecisionExecutor {
             return DONE;
         }
         Outcome outcome = standBehind(estate, d.upstream(), estate.local().slot());
-        engine.poll(estate); // while the primary still runs, so that it is known why it stops
+        engines.of(estate).poll(estate); // while the primary still runs, so that it is known why it stops
         return outcome;
     }
 

@@ -2,6 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.city.WayWatcher;
 import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.PollSchedule;
@@ -16,9 +17,7 @@ import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
@@ -35,8 +34,8 @@ class FailoverTasks {
     private static final Duration READ_EVERY = Duration.ofMillis(500);
 
     private final EstateRegistry estates;
-    private final Engine engine;
-    private final List<Engine.Check> checks;
+    private final Engines engines;
+    private final Engine.Check fenceCheck;
     private final WayWatcher peers;
     private final QuorumReader reader;
     private final RenewalRounds renewals;
@@ -48,7 +47,7 @@ class FailoverTasks {
 
     FailoverTasks(
             EstateRegistry estates,
-            Engine engine,
+            Engines engines,
             Guard guard,
             WayWatcher peers,
             QuorumReader reader,
@@ -59,11 +58,8 @@ class FailoverTasks {
             Refusals refusals,
             @ConfigProperty(name = "siaga.look-every", defaultValue = "0.9S") Duration pollInterval) {
         this.estates = estates;
-        this.engine = engine;
-        this.checks = Stream.concat(
-                        engine.checks().stream(),
-                        Stream.of(new Engine.Check("checking the fence", guard::dueWithAll, guard::check)))
-                .toList();
+        this.engines = engines;
+        this.fenceCheck = new Engine.Check("checking the fence", guard::dueWithAll, guard::check);
         this.peers = peers;
         this.reader = reader;
         this.renewals = renewals;
@@ -101,18 +97,21 @@ class FailoverTasks {
     private void submitDueJobs(EstateState estate) {
         PollSchedule schedule = estate.schedule();
         if (schedule.isDue(pollInterval)) {
-            if (schedule.canSkip(pollInterval) && engine.leaderIsEnough(estate)) {
+            if (schedule.canSkip(pollInterval) && engines.of(estate).leaderIsEnough(estate)) {
                 schedule.skipped();
             } else {
                 scheduler.submitIfIdle(priorityOfPoll(estate), this, estate.key(), () -> poll(estate));
             }
         }
         peers.look(estate);
-        for (Engine.Check check : checks) {
-            if (check.due().test(estate)) {
-                scheduler.submitIfIdle(
-                        estate.priority(), check, estate.key(), () -> guarded(estate, check.what(), check.run()));
-            }
+        engines.of(estate).checks().forEach(check -> submitIfDue(estate, check));
+        submitIfDue(estate, fenceCheck);
+    }
+
+    private void submitIfDue(EstateState estate, Engine.Check check) {
+        if (check.due().test(estate)) {
+            scheduler.submitIfIdle(
+                    estate.priority(), check, estate.key(), () -> guarded(estate, check.what(), check.run()));
         }
     }
 
@@ -126,7 +125,7 @@ class FailoverTasks {
 
     private void poll(EstateState estate) {
         guarded(estate, "reading the permit", renewer::learn);
-        guarded(estate, "polling " + estate.estate().engine().name(), engine::poll);
+        guarded(estate, "polling " + estate.estate().engine().name(), engines.of(estate)::poll);
         guarded(estate, "evaluating the poll", trigger::polled);
     }
 

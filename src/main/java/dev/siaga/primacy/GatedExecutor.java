@@ -1,6 +1,6 @@
 package dev.siaga.primacy;
 
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.EstateTimer;
 import dev.siaga.estate.QuorumReading;
@@ -22,13 +22,13 @@ class GatedExecutor {
     private static final Duration EXPIRE_EVERY = Duration.ofMinutes(5);
 
     private final DecisionExecutor acts;
-    private final Engine engine;
+    private final Engines engines;
     private final EstateTimer inspection = new EstateTimer();
     private final EstateTimer expiry = new EstateTimer();
 
-    GatedExecutor(DecisionExecutor acts, Engine engine) {
+    GatedExecutor(DecisionExecutor acts, Engines engines) {
         this.acts = acts;
-        this.engine = engine;
+        this.engines = engines;
     }
 
     Outcome execute(EstateState estate, QuorumReading basis, FailoverDecision decision) {
@@ -41,13 +41,13 @@ class GatedExecutor {
         if (decision.settled()
                 || decision instanceof AwaitDiscard
                 || decision instanceof FailoverDecision.AllowRewind) {
-            engine.readCopies(estate);
+            engines.of(estate).readCopies(estate);
         }
         if (decision.settled()) {
             estate.health().storage().forgetInspection();
             if (!estate.estate().paused() && expiry.isDue(estate)) {
                 expiry.dueIn(estate, EXPIRE_EVERY);
-                engine.expireCopies(estate);
+                engines.of(estate).expireCopies(estate);
             }
         }
         return outcome;
@@ -71,6 +71,6 @@ class GatedExecutor {
     }
 
     private void inspect(EstateState estate, Discard discard, boolean copies) {
-        estate.health().storage().inspected(discard.kind(), engine.inspect(estate, discard, copies));
+        estate.health().storage().inspected(discard.kind(), engines.of(estate).inspect(estate, discard, copies));
     }
 }

@@ -1,6 +1,6 @@
 package dev.siaga.primacy;
 
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateState;
 import dev.siaga.quorum.Moves;
 import jakarta.inject.Singleton;
@@ -11,9 +11,9 @@ class HistoryRecorder {
     private final Moves moves;
     private final LossReport loss;
 
-    HistoryRecorder(Moves moves, Engine engine) {
+    HistoryRecorder(Moves moves, Engines engines) {
         this.moves = moves;
-        this.loss = new LossReport(engine, moves);
+        this.loss = new LossReport(engines, moves);
     }
 
     void record(EstateState estate) {

@@ -1,6 +1,6 @@
 package dev.siaga.primacy;
 
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.quorum.Moves;
@@ -27,19 +27,20 @@ final class LossReport {
 
     private record Candidate(long epoch, Divergence divergence, long since) {}
 
-    private final Engine engine;
+    private final Engines engines;
     private final Moves moves;
     private final PerEstate<AtomicReference<Candidate>> candidates = new PerEstate<>(_ -> new AtomicReference<>());
 
-    LossReport(Engine engine, Moves moves) {
-        this.engine = engine;
+    LossReport(Engines engines, Moves moves) {
+        this.engines = engines;
         this.moves = moves;
     }
 
     /** Answers what stands in the way: the city must not follow before this is at the quorum. */
     Optional<String> beforeRewind(EstateState estate, long epoch, Optional<Divergence> divergence) {
         return divergence
-                .filter(shown -> !moves.diverged(estate, epoch, engine.refine(estate, shown), isAll(estate, shown)))
+                .filter(shown ->
+                        !moves.diverged(estate, epoch, engines.of(estate).refine(estate, shown), isAll(estate, shown)))
                 .map(_ -> "the quorum did not take the note of what only this city had");
     }
 
@@ -69,7 +70,8 @@ final class LossReport {
                 .flatMap(move -> estate.reading()
                         .epoch()
                         .flatMap(last -> last.timelines().leftAfter(move.epoch() - 1))
-                        .flatMap(fork -> engine.divergenceAt(estate, fork, mayHaveBeenPrimary(estate, move)))
+                        .flatMap(
+                                fork -> engines.of(estate).divergenceAt(estate, fork, mayHaveBeenPrimary(estate, move)))
                         .map(divergence -> new Candidate(move.epoch(), divergence, now)));
         Candidate first = candidates
                 .of(estate)
@@ -119,7 +121,7 @@ final class LossReport {
 
     private Optional<Divergence> byTag(EstateState estate, Optional<LastPrimary> old, TimelineHistory.Branch fork) {
         return old.filter(primary -> primary.timeline() == fork.parent())
-                .flatMap(primary -> engine.divergenceAt(estate, fork, Set.of(primary.member())));
+                .flatMap(primary -> engines.of(estate).divergenceAt(estate, fork, Set.of(primary.member())));
     }
 
     /** This may be only a range, so it is noted once. */

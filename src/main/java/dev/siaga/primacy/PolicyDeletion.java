@@ -2,7 +2,7 @@ package dev.siaga.primacy;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateRegistry;
 import dev.siaga.fence.Guard;
@@ -39,7 +39,7 @@ class PolicyDeletion {
     private final EstateRegistry estates;
     private final Retirement retirement;
     private final Guard guard;
-    private final Engine engine;
+    private final Engines engines;
     private final EstateRights rights;
     private final KeptRights kept;
     private final Refusals refusals;
@@ -50,7 +50,7 @@ class PolicyDeletion {
             EstateRegistry estates,
             Retirement retirement,
             Guard guard,
-            Engine engine,
+            Engines engines,
             EstateRights rights,
             KeptRights kept,
             Refusals refusals,
@@ -59,7 +59,7 @@ class PolicyDeletion {
         this.estates = estates;
         this.retirement = retirement;
         this.guard = guard;
-        this.engine = engine;
+        this.engines = engines;
         this.rights = rights;
         this.kept = kept;
         this.refusals = refusals;
@@ -170,7 +170,7 @@ class PolicyDeletion {
         @Override
         public boolean promotes() {
             return leaver.estate()
-                    .map(estate -> engine.configuredAsPrimary(estate.local()))
+                    .map(estate -> engines.of(estate).configuredAsPrimary(estate.local()))
                     .orElse(true);
         }
     }

@@ -1,6 +1,6 @@
 package dev.siaga.primacy;
 
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateState;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
@@ -22,12 +22,12 @@ import java.util.Optional;
 public class StandingBy {
     private final Permits permits;
     private final Guard guard;
-    private final Engine engine;
+    private final Engines engines;
 
-    public StandingBy(Permits permits, Guard guard, Engine engine) {
+    public StandingBy(Permits permits, Guard guard, Engines engines) {
         this.permits = permits;
         this.guard = guard;
-        this.engine = engine;
+        this.engines = engines;
     }
 
     /** Rewrites the permit as ended, early enough that also a member whose clock is behind may not renew from now on, and as closed. */
@@ -191,7 +191,7 @@ public class StandingBy {
      */
     private boolean standsByForGood(EstateState estate) {
         return estate.permitSight().closedFor().compareTo(Fence.ADMISSION_LAG) >= 0
-                && engine.configuredAsStandby(estate.local());
+                && engines.of(estate).configuredAsStandby(estate.local());
     }
 
     /** When the planned move began that keeps this city on standby. What was seen before the API server did so may have been undone. */
@@ -199,7 +199,7 @@ public class StandingBy {
         return estate.permit() instanceof Permit.Primary handing
                         && estate.observation() instanceof Observation.Observed seen
                         && estate.permitSight().keptOnStandby(seen.at())
-                        && engine.configuredAsStandby(estate.local())
+                        && engines.of(estate).configuredAsStandby(estate.local())
                 ? handing.handing()
                 : Optional.empty();
     }

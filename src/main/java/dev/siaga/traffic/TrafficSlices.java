@@ -1,6 +1,6 @@
 package dev.siaga.traffic;
 
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateView;
 import dev.siaga.estate.PerEstate;
@@ -37,13 +37,13 @@ public class TrafficSlices {
     private final EstateSlices slices;
     private final PerEstate<ReaderSlices> readers;
     private final HostNames names;
-    private final Engine engine;
+    private final Engines engines;
 
-    TrafficSlices(EstateSlices slices, HostNames names, Engine engine) {
+    TrafficSlices(EstateSlices slices, HostNames names, Engines engines) {
         this.slices = slices;
         this.readers = new PerEstate<>(estate -> new ReaderSlices(slices.of(estate)));
         this.names = names;
-        this.engine = engine;
+        this.engines = engines;
     }
 
     /** Makes the slices follow the estate as this city sees it. Answers the city that writers are led to, if any is known to write. */
@@ -100,7 +100,8 @@ public class TrafficSlices {
     }
 
     private Predicate<Address> left(EstateView estate) {
-        return address -> engine.pods(estate.local())
+        return address -> engines.of(estate)
+                .pods(estate.local())
                 .filter(pods -> PodAddresses.left(address, pods))
                 .isPresent();
     }
@@ -144,7 +145,7 @@ public class TrafficSlices {
 
     /** Where a member listens: nowhere once its Pod is another than the one that was seen. */
     private Stream<Address> at(EstateView estate, Member.Running member) {
-        return engine.pods(estate.local()).stream()
+        return engines.of(estate).pods(estate.local()).stream()
                 .flatMap(List::stream)
                 .filter(pod -> pod.getMetadata().getName().equals(member.name()))
                 .filter(pod -> member.address()

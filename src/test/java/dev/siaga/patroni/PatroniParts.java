@@ -2,6 +2,7 @@ package dev.siaga.patroni;
 
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.quorum.Moves;
 
 /** Patroni as an engine, made of the parts that a test needs. Each part that it doesn't give is null. */
@@ -15,16 +16,20 @@ public final class PatroniParts {
     public StorageInspector inspector;
     public Moves moves;
 
-    public static Engine with(PatroniMembers members) {
+    public static Engines with(PatroniMembers members) {
         var parts = new PatroniParts();
         parts.members = members;
-        return parts.engine();
+        return parts.engines();
     }
 
-    public static Engine with(PatroniAnnotations notes) {
+    public static Engines with(PatroniAnnotations notes) {
         var parts = new PatroniParts();
         parts.notes = notes;
-        return parts.engine();
+        return parts.engines();
+    }
+
+    public Engines engines() {
+        return new Engines(engine(), null);
     }
 
     public Engine engine() {

@@ -83,6 +83,7 @@ class ReleaseLeaderLockTest {
                         return unlockedFor.add(member);
                     }
                 })
+                .of(jakarta)
                 .execute(jakarta, new Order.ReleaseLeaderLock());
     }
 }

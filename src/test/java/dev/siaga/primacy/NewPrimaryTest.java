@@ -95,7 +95,7 @@ class NewPrimaryTest {
         var parts = new PatroniParts();
         parts.client = patroni;
         parts.members = members();
-        return new DecisionExecutor(null, null, parts.engine(), null);
+        return new DecisionExecutor(null, null, parts.engines(), null);
     }
 
     private PatroniMembers members() {

@@ -11,7 +11,7 @@ import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
-import dev.siaga.engine.Engine;
+import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
@@ -55,7 +55,7 @@ final class RecordedEstate {
             return Optional.of(new Proof(5, clock.now(), clock.nanoTime()));
         }
     });
-    private final Engine engine = PatroniParts.with(new PatroniMembers(null, null) {
+    private final Engines engine = PatroniParts.with(new PatroniMembers(null, null) {
         @Override
         public Optional<List<Pod>> pods(LocalCity city) {
             return Optional.of(pods);
