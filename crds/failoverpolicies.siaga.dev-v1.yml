@@ -81,8 +81,9 @@ spec:
                   retryTimeout:
                     description: "How long a primary goes on while its API server\
                       \ doesn't answer: the agent's --retry-timeout. An asynchronous\
-                      \ failover waits that much longer. A city whose agents have\
-                      \ a longer one may not become primary."
+                      \ failover waits that much longer while an instance is not known\
+                      \ to be guarded. A city whose agents have a longer one may not\
+                      \ become primary."
                     maxLength: 16
                     minLength: 2
                     pattern: "^([0-9]+d|([0-9]+([.][0-9]{1,2})?h)?([0-9]+([.][0-9]{1,2})?m)?([0-9]+([.][0-9]{1,3})?s)?([0-9]+ms)?)$"
@@ -159,9 +160,10 @@ spec:
                     default: false
                     description: "True when every Patroni member runs with a required\
                       \ watchdog: the wait is then Patroni's ttl, within which a frozen\
-                      \ node is reset. False: the longer of loop_wait and retry_timeout,\
-                      \ plus 2 * retry_timeout + stopMargin, within which a running\
-                      \ Patroni stops."
+                      \ node is reset. False: stopMargin where the fencing agents\
+                      \ guard every member. Otherwise the longer of loop_wait and\
+                      \ retry_timeout, plus 2 * retry_timeout + stopMargin, within\
+                      \ which a running Patroni stops."
                     type: "boolean"
                 type: "object"
               lease:

@@ -29,10 +29,10 @@ define prepare-demo
 endef
 
 .PHONY: demo
-demo: preflight ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; CITIES=2: with a witness; MAKER=zalando, percona or cloudnativepg: databases that their operators make)
+demo: preflight ## Jakarta loses power under load, another city takes over, Jakarta rejoins (KEEP=1 leaves the cities running; CITIES=2: with a witness; PROFILE=standard: a longer lease; MAKER=zalando, percona or cloudnativepg: databases that their operators make)
 	@case "$(CITIES)" in 2 | 3) ;; *) echo "CITIES must be 2 or 3 for the demo" >&2; exit 1 ;; esac
 	$(call prepare-demo,$(MAKER:percona=percona-operator))
-	@$(IN_SANDBOX) dev.siaga.lab.estate.DemoMain $(RUN) $(if $(KEEP),keep) $(CITIES) $(MAKER)
+	@$(IN_SANDBOX) dev.siaga.lab.estate.DemoMain $(RUN) $(if $(KEEP),keep) $(CITIES) $(MAKER) $(PROFILE)
 
 .PHONY: fault
 fault: HEAP = 768m
@@ -114,7 +114,7 @@ FIRST ?= 1
 CITIES ?= 3
 THREADS ?= 2
 .PHONY: simulate
-simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=2 to 5 (SEEDS=1 tells one; ENGINE=cloudnativepg, PROFILE=fast, MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
+simulate: jdk target/test.classpath ## SEEDS= simulated histories of the whole protocol from seed FIRST= on, for CITIES=2 to 5 (SEEDS=1 tells one; ENGINE=patroni_agent or cloudnativepg, PROFILE=fast, MUTANT=, FAULTS=, COMMITS=WAIT or ALONE: by default half of each)
 	@$(MVN) -q test-compile
 	@$(JAVA_OF_HISTORIES) -Dsiaga.simulate.profile=$(PROFILE) dev.siaga.simulation.SimulateMain $(SEEDS) $(FIRST) $(CITIES) $(THREADS) "$(MUTANT)" "$(FAULTS)" "$(COMMITS)" "$(ENGINE)"
 

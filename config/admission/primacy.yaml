@@ -7,7 +7,7 @@ metadata:
   name: siaga-primacy
   annotations:
     # Grows with every change of the text below. An operator puts right a policy of its own or an earlier revision and leaves a later one alone.
-    siaga.dev/revision: "7"
+    siaga.dev/revision: "8"
 spec:
   failurePolicy: Fail
   paramKind: {apiVersion: coordination.k8s.io/v1, kind: Lease}
@@ -116,7 +116,8 @@ spec:
         ('initialize' in variables.annotations ? variables.annotations['initialize'] : '-') ==
         ('initialize' in oldObject.metadata.annotations ? oldObject.metadata.annotations['initialize'] : '-')
   validations:
-    - expression: "!variables.renews || variables.role == 'standby' || (variables.role == 'primary' && timestamp(variables.annotations['renewTime']) < variables.until)"
+    # The fencing agent asks by a dry run, as the leader siaga-agent, for a renewal far ahead. It reads the permit's end from the first of these messages.
+    - expression: "!variables.renews || variables.role == 'standby' && variables.annotations['leader'] != 'siaga-agent' || (variables.role == 'primary' && timestamp(variables.annotations['renewTime']) < variables.until)"
       messageExpression: "variables.role == 'primary' ? 'the primacy of this city ended at ' + string(variables.until) : 'this city has no permit to hold a leader lock'"
     - expression: "!variables.renews || variables.member == '' || variables.annotations['leader'] == variables.member"
       messageExpression: "'only the member ' + variables.member + ' may hold the leader lock of this city: another member may lack acknowledged writes that other cities have; Siaga compares them first'"

@@ -29,7 +29,7 @@ class Tools:
     def __init__(self, data, seconds):
         with open(os.path.join(data, "PG_VERSION"), encoding="ascii") as file:
             version = file.read().strip()
-        self.folders = glob.glob("/usr/lib/postgresql/%s/bin" % version) + [os.environ.get("PATH", "")]
+        self.folders = glob.glob("/usr/lib/postgresql/%s/bin" % version) + glob.glob("/usr/pgsql-%s/bin" % version) + [os.environ.get("PATH", "")]
         self.ends = time.monotonic() + seconds
 
     def run(self, name, *arguments):
@@ -41,7 +41,18 @@ class Tools:
             [program, *arguments], env={**os.environ, "LC_ALL": "C"}, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=left, check=False)
 
 
+def runs(data):
+    """Spilo starts Patroni again while PostgreSQL goes on. A postmaster works in its data folder."""
+    try:
+        with open(os.path.join(data, "postmaster.pid"), encoding="latin-1") as file:
+            return os.path.samefile("/proc/%d/cwd" % int(file.readline()), data)
+    except (OSError, ValueError):
+        return False
+
+
 def log_end(data, seconds):
+    if runs(data):
+        return None
     tools = Tools(data, seconds)
     control = dict(re.findall(r"^(.+?): +(.+)$", tools.run("pg_controldata", data).stdout, re.MULTILINE))
     if control["Database cluster state"].startswith("shut down"):

@@ -1,5 +1,5 @@
-# Who may reach an estate's Patroni members: Siaga the REST interface and PostgreSQL's port, which shows that a primary
-# has ended; members each other; clients PostgreSQL. Apply it alike in every city: any of them may become primary, and
+# Who may reach an estate's Patroni members: Siaga the REST interface, the fencing agent and PostgreSQL's port, which shows that
+# a primary has ended; members each other; clients PostgreSQL. Apply it alike in every city: any of them may become primary, and
 # then all others stream from it and write to it, and their operators ask whether it lives. Put in your cities' networks,
 # as your load balancer shows them.
 apiVersion: networking.k8s.io/v1
@@ -17,6 +17,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: siaga, app.kubernetes.io/component: operator}
       ports:
         - {protocol: TCP, port: 8008}
+        - {protocol: TCP, port: 8018}
         - {protocol: TCP, port: 5432}
     - from:
         - podSelector:

@@ -47,13 +47,13 @@ def postgresql() -> list[Layer]:
         "/usr/local/bin/" + name: str(patroni / "bin" / name) for name in ("patroni", "patronictl")})]
 
 
-# The images of CloudNativePG add PostgreSQL's folder at the end of this.
+# Spilo and the images of PostgreSQL and CloudNativePG add PostgreSQL's folder at the end of this.
 DEBIAN_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
 def database_env() -> dict[str, str]:
     programs = "/usr/lib/postgresql/%s/bin" % os.environ["SIAGA_POSTGRES_VERSION"]
-    return {"PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/bin:" + programs, "PG_BIN": programs}
+    return {"PATH": DEBIAN_PATH + ":" + programs, "PG_BIN": programs}
 
 
 def programs(*files: Path) -> Layer:
@@ -122,7 +122,7 @@ def zalando() -> list[Image]:
 def percona() -> list[Image]:
     home = tool("PERCONA_OPERATOR")
     scripts = sorted((home / "build/postgres-operator").glob("*.sh"))
-    env = database_env() | {"PATH": "/usr/local/bin:/usr/pgsql-%s/bin:/usr/bin" % os.environ["SIAGA_POSTGRES_VERSION"]}
+    env = database_env() | {"PATH": "/usr/pgsql-%s/bin:%s" % (os.environ["SIAGA_POSTGRES_VERSION"], DEBIAN_PATH)}
     red_hat = Layer(packages=("pgbackrest",),
                     links={"/usr/lib64/libnss_wrapper.so": str(next(Path("/usr/lib").glob("*/libnss_wrapper.so"))),
                            "/usr/lib/locale/en_US.utf8": "C.utf8"})
@@ -140,8 +140,7 @@ def cloudnativepg() -> list[Image]:
         Image(["ghcr.io/cloudnative-pg/cloudnative-pg:1.31.0"],
               [DEBIAN, Layer(files={"/" + manager: tool("CLOUDNATIVEPG") / "manager"}, links={"/manager": manager})], ["/manager"], user="65532"),
         # The operator reads PostgreSQL's version from the tag.
-        Image(["lab.invalid/postgresql:" + os.environ["SIAGA_POSTGRES_VERSION"]], [*postgresql(), accounts(26)], user="26",
-              env=database_env() | {"PATH": DEBIAN_PATH + ":" + database_env()["PG_BIN"]}),
+        Image(["lab.invalid/postgresql:" + os.environ["SIAGA_POSTGRES_VERSION"]], [*postgresql(), accounts(26)], user="26", env=database_env()),
     ]
 
 

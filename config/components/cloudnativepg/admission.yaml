@@ -7,7 +7,7 @@ metadata:
   name: siaga-cloudnativepg
   annotations:
     # Grows with every change of the text below. An operator puts right a policy of its own or an earlier revision and leaves a later one alone.
-    siaga.dev/revision: "1"
+    siaga.dev/revision: "2"
 spec:
   failurePolicy: Fail
   paramKind: {apiVersion: coordination.k8s.io/v1, kind: Lease}
@@ -39,9 +39,9 @@ spec:
     - name: hadAgent
       expression: "oldObject != null && oldObject.metadata.?annotations[?'cnpg.io/podPatch'].orValue('').contains('siaga-agent')"
   validations:
-    # The agent knows a refusal by the first words of these two messages.
+    # The agent knows a refusal by the first words of these two messages, and reads the permit's end from the first.
     - expression: "variables.holder == '' || variables.primary && timestamp(object.spec.renewTime) < variables.until"
-      message: "this instance may not be primary: its city has no valid permit"
+      messageExpression: "'this instance may not be primary: ' + (variables.primary ? 'the permit of its city ends at ' + string(variables.until) : 'its city has no valid permit')"
     - expression: "variables.holder == '' || variables.member == '' || variables.holder == variables.member"
       message: "this instance may not be primary: it may lack acknowledged writes that other cities have, so Siaga compares them first"
     - expression: "!variables.cluster || variables.replica || variables.wasPrimary || variables.primary && !variables.switchover"

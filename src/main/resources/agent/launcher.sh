@@ -2,18 +2,13 @@
 # Siaga's fence. It stands in for postgres and pg_ctl, and lets PostgreSQL be primary only until a deadline. The agent
 # does nothing but extend that deadline, so its death or absence stops a primary too. Standbys need no deadline.
 #
-# The files beside it:
+# The files in the folder state beside it:
 #   deadline   by the agent: the boot ID, and hundredths of a second of /proc/uptime, or the word unlimited
+#   wanted     is written when a start or a promotion waits for a deadline, so that the agent asks at once
 #   watcher    by the watcher: the postmaster's PID, the time of its last check, and primary or standby
 #   promoting  exists from pg_ctl promote until the next start
 #   run        is open in every process of one run of PostgreSQL, as descriptor 9
-here=${0%/*} name=${0##*/}
-
-real=
-while read -r found; do
-  [ -n "$real" ] || [ "$found" -ef "$0" ] || real=$found
-done < <(type -ap "$name")
-[ -n "$real" ] || { echo "siaga: PostgreSQL's own $name isn't on the PATH" >&2; exit 127; }
+state=${0%/*}/state name=${0##*/}
 
 read -r boot </proc/sys/kernel/random/boot_id
 # lxcfs gives each container an uptime of its own, which can't be compared with the agent's.
@@ -24,15 +19,17 @@ permitted() {
   local of deadline
   read -r now _ </proc/uptime
   now=$((10#${now/./}))
-  read -r of deadline 2>/dev/null <"$here/deadline" && [ "$of" = "$boot" ] || return 1
+  read -r of deadline 2>/dev/null <"$state/deadline" && [ "$of" = "$boot" ] || return 1
   [ "$deadline" = unlimited ] || { ! $own_uptime && [ "$now" -lt "$deadline" ]; }
 }
 
-# The agent learns of a new permit a moment after the engine does.
+# The agent learns of a new permit a moment after the engine does. After a wait of 3 s, Patroni would not recognise the
+# postmaster by its start time.
 require_deadline() {
-  for _ in {1..60}; do
+  for _ in {1..100}; do
     permitted && return
-    read -r -t 0.05 -u 8
+    echo 2>/dev/null >"$state/wanted"
+    read -r -t 0.02 -u 8
   done
   echo "siaga: this instance may not be primary: read the log of its container siaga-agent" >&2
   $own_uptime && echo "siaga: /proc/uptime is replaced in this container: run the Pod without lxcfs" >&2
@@ -40,7 +37,7 @@ require_deadline() {
 }
 
 report() {
-  printf '%10d %15d %s\n' "$postmaster" "$now" "$role" 2>/dev/null 1<>"$here/watcher"
+  printf '%10d %15d %s\n' "$postmaster" "$now" "$role" 2>/dev/null 1<>"$state/watcher"
 }
 
 # A backend commits without its postmaster, and one that waits for a stalled disk may ignore its signal.
@@ -55,11 +52,11 @@ kill_run() {
 # The watcher is the postmaster's child, so PostgreSQL takes its death for a crash, and stops.
 watch() {
   local parent
-  trap '' HUP INT QUIT TERM
   while read -r _ _ _ parent _ </proc/self/stat && [ "$parent" = "$postmaster" ]; do
-    # The role never goes back: a demotion may write standby.signal while the primary still runs.
-    [ -e "$data/standby.signal" ] || role=primary
-    if ! permitted && { [ "$role" = primary ] || [ -e "$here/promoting" ]; }; then
+    # The role never goes back: a demotion may write standby.signal while the primary still runs. So a primary's
+    # watcher doesn't touch the data volume either, which may be stalled.
+    [ "$role" = primary ] || [ -e "$data/standby.signal" ] || role=primary
+    if ! permitted && { [ "$role" = primary ] || [ -e "$state/promoting" ]; }; then
       kill -QUIT "$postmaster" # it signals its children faster than this script finds them
       kill_run "$postmaster"
       stopped=true
@@ -74,31 +71,53 @@ watch() {
   exit 2
 }
 
+if [ "$1" = --siaga-watch ]; then
+  postmaster=$2 role=$3 data=$4
+  watch
+fi
+
+data=${SIAGA_PGDATA:-$PGDATA} previous=
+for argument; do
+  [ "$previous" != -D ] || data=$argument
+  previous=$argument
+done
+
+# An image may have several versions of PostgreSQL. Patroni's bin_dir says which one is wanted, or else the data do.
+read -r version 2>/dev/null <"$data/PG_VERSION"
+IFS=: read -ra path <<<"$PATH"
+real=
+for folder in "$SIAGA_POSTGRES_BIN" "/usr/lib/postgresql/$version/bin" "/usr/pgsql-$version/bin" "${path[@]}" \
+  /usr/lib/postgresql/*/bin /usr/pgsql-*/bin; do
+  if [ -f "$folder/$name" ] && ! [ "$folder/$name" -ef "$0" ]; then
+    real=$folder/$name
+    break
+  fi
+done
+[ -n "$real" ] || { echo "siaga: PostgreSQL's own $name isn't found: add its folder to PATH" >&2; exit 127; }
+
 # Nobody writes to this pipe, so a read from it is a sleep without a fork.
 exec 8<> <(:) || exit 1
 
 if [ "$name" = pg_ctl ]; then
   if [[ " $* " == *' promote '* ]]; then
     require_deadline
-    : >"$here/promoting" && permitted || exit 1
+    : >"$state/promoting" && permitted || exit 1
   fi
   exec "$real" "$@" 8<&-
 fi
 
-data=$PGDATA previous=
 for argument; do
   case $argument in
   -C | -V | -\? | --boot | --check | --describe-config | --help | --single | --version) exec "$real" "$@" 8<&- ;;
   esac
-  [ "$previous" != -D ] || data=$argument
-  previous=$argument
 done
 
 postmaster=$$ role=standby
 [ -e "$data/standby.signal" ] || { role=primary; require_deadline; }
-rm -f "$here/promoting" "$here/run" && exec 9>"$here/run" || exit 1
+rm -f "$state/promoting" "$state/run" && exec 9>"$state/run" || exit 1
 permitted
-report
-watch &
+(umask 022 && report) # the agent may be another user
+# Under another title Patroni would take the watcher for a client's session, and wait for it during a shutdown.
+(trap '' HUP INT QUIT TERM && exec -a 'postgres: bgworker: siaga fence ' "$BASH" "$0" --siaga-watch "$postmaster" "$role" "$data") &
 # After a crash PostgreSQL would otherwise start again without its watcher.
 exec "$real" "$@" -c restart_after_crash=off 8<&-

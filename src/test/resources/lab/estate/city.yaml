@@ -8,6 +8,8 @@ configMapGenerator:
     options: {disableNameSuffixHash: true}
     literals: ["CITY={{city}}", "PEERS={{others}}", "USE_ENDPOINTS={{endpoints}}", "STANDBY_OF={{standbyOf}}"]
 patches:
+  - patch: |
+      {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: orders-db}, spec: {{agent}} }
   - target: {kind: StatefulSet, name: orders-db}
     options: {allowNameChange: true}
     patch: '- {op: replace, path: /metadata/name, value: orders-db-{{city}}}'

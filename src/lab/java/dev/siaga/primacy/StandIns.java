@@ -54,12 +54,14 @@ import java.util.function.Consumer;
 final class StandIns {
     private StandIns() {}
 
-    /** Shows the host each order. Patroni's own checks need SQL and a PostgreSQL operator, which aren't simulated. */
+    /** Shows the host each order. Patroni's other checks need SQL and a PostgreSQL operator, which aren't simulated. */
     static Engines watched(Engine engine, Replica.Host host) {
         var watched = (Engine) Proxy.newProxyInstance(
                 Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, (_, method, arguments) -> {
                     if (method.getName().equals("checks") && engine instanceof PatroniEngine) {
-                        return List.of();
+                        return engine.checks().stream()
+                                .filter(check -> check.what().equals(PatroniEngine.POLLING_AGENTS))
+                                .toList();
                     }
                     if (arguments != null && arguments[arguments.length - 1] instanceof Order order) {
                         host.ordered(order);

@@ -1,5 +1,6 @@
 package dev.siaga.simulation;
 
+import dev.siaga.adapter.agent.FenceStatus;
 import dev.siaga.adapter.postgres.Listening;
 import dev.siaga.patroni.LocalSwitchover;
 import dev.siaga.primacy.Replica;
@@ -10,6 +11,7 @@ import dev.siaga.simulation.SimKube.Written;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -178,5 +180,14 @@ final class CityApi implements Replica.Api {
     @Override
     public boolean standsBy() {
         return city.kube.operators(() -> city.kube.config.standby());
+    }
+
+    @Override
+    public FenceStatus agent(Pod pod) throws IOException {
+        return city.named(pod.getMetadata().getName())
+                .flatMap(member -> member.agent)
+                .filter(agent -> agent.serving() && city.blind == 0)
+                .orElseThrow(() -> new IOException("no answer"))
+                .fence(pod.getMetadata().getUid());
     }
 }

@@ -1,7 +1,7 @@
 package dev.siaga.simulation;
 
-import dev.siaga.adapter.cloudnativepg.AgentClient;
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentClient;
+import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterChange;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.city.NoNodes;

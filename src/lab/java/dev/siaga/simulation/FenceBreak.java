@@ -19,7 +19,7 @@ final class FenceBreak {
     /** The operator can see it. */
     boolean shown;
 
-    /** With CloudNativePG: the agents run, and PostgreSQL was started without the launcher. */
+    /** The agents run, and PostgreSQL was started without the launcher. */
     boolean withoutLauncher;
 
     private boolean inEffect;
@@ -33,7 +33,16 @@ final class FenceBreak {
 
     /** Whether the primary still stops, although the configuration says otherwise. */
     boolean pending() {
-        return shown && !inEffect;
+        return shown && !inEffect && !onlyTheLauncher();
+    }
+
+    /** Patroni still stops its primary then. */
+    private boolean onlyTheLauncher() {
+        return withoutLauncher && city.cloudNativePg.isEmpty();
+    }
+
+    boolean launcherIsOut() {
+        return inEffect && (withoutLauncher || city.cloudNativePg.isPresent());
     }
 
     boolean inEffect() {
@@ -45,9 +54,27 @@ final class FenceBreak {
             return Optional.empty();
         }
         boolean pause = world.chance(0.7);
+        if (city.estate.scenario.engine() == SimEngine.PATRONI_AGENT) {
+            return Optional.of(breaksBesideAgents(pause, world.chance(0.4)));
+        }
         show(true, pause, !pause);
         awaitRecord(world.now());
         return Optional.of(() -> show(false, false, false));
+    }
+
+    /** Patroni's settings take effect at once, because the launcher doesn't depend on them. */
+    Runnable breaksBesideAgents(boolean pause, boolean takesLauncherOut) {
+        withoutLauncher = takesLauncherOut;
+        show(true, pause && !withoutLauncher, !pause && !withoutLauncher);
+        if (withoutLauncher) {
+            awaitRecord(world.now());
+        } else {
+            inEffect = true;
+        }
+        return () -> {
+            withoutLauncher = false;
+            show(false, false, false);
+        };
     }
 
     private void show(boolean broken, boolean paused, boolean failsafe) {
@@ -67,14 +94,19 @@ final class FenceBreak {
         boolean recorded = city.estate
                         .witness
                         .record()
-                        .filter(last -> last.city().equals(city.city) && !last.fenceWorks())
+                        .filter(last -> last.city().equals(city.city)
+                                && (onlyTheLauncher()
+                                        ? last.fenceGrace().toNanos() > city.estate.stopMargin
+                                        : !last.fenceWorks()))
                         .isPresent()
                 && city.kube.permit() instanceof Permit.Primary permit
                 && !permit.endedAt(World.BEGAN.plusNanos(world.now()));
-        inEffect = shown
-                && recorded
+        if (!shown || inEffect) {
+            return;
+        }
+        inEffect = recorded
                 && world.now() - since >= city.estate.scenario.timing().permit().toNanos();
-        if (pending()) {
+        if (!inEffect) {
             world.after(CHECK_EVERY, () -> awaitRecord(since));
         }
     }

@@ -35,7 +35,7 @@ final class Member {
     Patroni patroni;
 
     Supervisor supervisor;
-    /** The sidecar of an instance of CloudNativePG. It outlives the database's container, but not the Pod. */
+    /** The fencing agent. It outlives the database's container, but not the Pod. */
     final Optional<SimAgent> agent;
 
     Process process;
@@ -57,7 +57,7 @@ final class Member {
         this.streamsAs = name;
         this.address = "10." + city.index + ".0." + (number + 1);
         this.database = new Postgres(this);
-        this.agent = estate.cloudNativePg() ? Optional.of(new SimAgent(this)) : Optional.empty();
+        this.agent = estate.scenario.engine() == SimEngine.PATRONI ? Optional.empty() : Optional.of(new SimAgent(this));
     }
 
     boolean up() {
@@ -88,8 +88,8 @@ final class Member {
         process = new Process(estate.world, name);
         process.skew = skew;
         agent.ifPresent(SimAgent::start);
-        patroni = agent.isEmpty() ? new Patroni(this, process) : null;
-        supervisor = agent.isEmpty() ? patroni : new SimInstance(this, process);
+        patroni = estate.cloudNativePg() ? null : new Patroni(this, process);
+        supervisor = estate.cloudNativePg() ? new SimInstance(this, process) : patroni;
     }
 
     /** The container ends with all that runs in it; the kubelet starts it again. */

@@ -119,7 +119,11 @@ enum Mutant {
     /** A candidate may lag by the whole RPO, whatever the primary wrote after its last renewal. */
     WHOLE_RPO_FOR_LAG,
     /** A change doesn't wake the control loop, which rests until its own time has come. */
-    FORGET_WAKE_UP;
+    FORGET_WAKE_UP,
+    /** The agent counts a permit's length from its own last request, not from the operator's. AgentFenceTest shows it. */
+    DEADLINE_OUTLIVES_PERMIT,
+    /** The other cities wait only for the stop margin, although a member that may lead runs without the launcher. AgentFenceTest shows it. */
+    UNGUARDED_LEADER;
 
     boolean unhooked() {
         return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);
@@ -170,6 +174,17 @@ enum Mutant {
             case WHOLE_RPO_FOR_LAG -> with(s, q, e.with(e.conditions().withFloorAtMost(Lsn.ZERO)));
             case OLDER_VOLUME_TRUSTED -> Altered.trustingOldPrimary(s, q, e);
             case TRUST_OLD_BEACONS -> with(s, q, e, q.setBack() ? q.view() : Quorum.View.CURRENT);
+            case UNGUARDED_LEADER ->
+                with(
+                        s,
+                        q,
+                        e.renewed(
+                                e.timeline(),
+                                e.position(),
+                                e.floor(),
+                                s.estate().timing().stopMargin(),
+                                e.lease(),
+                                e.timelines()));
             case SKIP_GRACE ->
                 with(
                         s,

@@ -144,7 +144,9 @@ final class Postgres {
             resumes = state == State.PRIMARY || state == State.STARTING && startsAsPrimary;
             crashed = true;
             kill();
-            member.agent.ifPresent(_ -> member.supervisor.wake());
+            if (member.estate.cloudNativePg()) {
+                member.supervisor.wake();
+            }
         }
     }
 
@@ -174,11 +176,18 @@ final class Postgres {
     }
 
     void promote() {
+        if (!member.estate.cloudNativePg()
+                && member.agent.filter(SimAgent::refusesPromotion).isPresent()) {
+            return;
+        }
         later(member.estate.slowness + world().between(50 * World.MS, 500 * World.MS), this::open);
         if (!promoting) {
             promoting = true;
             askedAt = world().now();
-            member.agent.ifPresentOrElse(SimAgent::notice, () -> PromotionHook.watch(this));
+            member.agent.ifPresent(SimAgent::notice);
+            if (!member.estate.cloudNativePg()) {
+                PromotionHook.watch(this);
+            }
         }
     }
 

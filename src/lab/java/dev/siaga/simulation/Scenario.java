@@ -65,7 +65,7 @@ record Scenario(
 
     /** The agents get the longest timeout that the lease allows, up to their default. */
     private static Timing of(SimEngine engine, Timing t) {
-        if (engine == SimEngine.PATRONI) {
+        if (engine != SimEngine.CLOUDNATIVEPG) {
             return t;
         }
         Duration most = t.permit().minus(t.renewEvery());
@@ -190,7 +190,7 @@ record Scenario(
                 commits,
                 alwaysWaitForFence,
                 new DiscardPolicy(discarding.mode(), Optional.empty()),
-                engine == SimEngine.PATRONI ? PatroniTraits.TRAITS : CloudNativePgTraits.TRAITS,
+                engine == SimEngine.CLOUDNATIVEPG ? CloudNativePgTraits.TRAITS : PatroniTraits.TRAITS,
                 Optional.of(new City("witness")).filter(_ -> cities % 2 == 0),
                 OptionalLong.empty());
     }
@@ -199,7 +199,7 @@ record Scenario(
     long patience() {
         return 20
                 * (timing.lease().toNanos()
-                        + timing.fenceGrace(new dev.siaga.rules.failover.model.Observation.Missing(""))
+                        + timing.demotionGrace(new dev.siaga.rules.failover.model.Observation.Missing(""))
                                 .toNanos());
     }
 }

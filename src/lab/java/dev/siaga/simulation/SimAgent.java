@@ -1,8 +1,9 @@
 package dev.siaga.simulation;
 
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
-import dev.siaga.adapter.cloudnativepg.AgentStatus.State;
-import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
+import dev.siaga.adapter.agent.AgentStatus;
+import dev.siaga.adapter.agent.AgentStatus.State;
+import dev.siaga.adapter.agent.DatabaseStatus;
+import dev.siaga.adapter.agent.FenceStatus;
 import dev.siaga.cloudnativepg.Instances;
 import dev.siaga.rules.failover.model.CommitSettings;
 import dev.siaga.rules.failover.model.Lsn;
@@ -11,13 +12,14 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** A model of the fencing agent of one instance, and of the launcher that enforces its deadline. */
 final class SimAgent {
-    private static final long NOTICED_WITHIN = 25 * World.MS;
+    private static final long NOTICED_WITHIN = 40 * World.MS;
     private static final long ENFORCED_WITHIN = 100 * World.MS;
 
     private static final long UNLIMITED = Long.MAX_VALUE;
@@ -30,6 +32,7 @@ final class SimAgent {
     /** The launcher's file, which outlives the agent. */
     private long deadline;
 
+    private long watchedAt = -60 * World.S;
     private Optional<DatabaseStatus> lastAnswer = Optional.empty();
     private Process.Answer<Boolean> sleeping = new Process.Answer<>();
     /** The marker of the last disconnect that PostgreSQL has loaded. */
@@ -83,37 +86,80 @@ final class SimAgent {
             serving = true;
             var waits = new Process.Answer<Boolean>();
             sleeping = waits;
-            world().after(answered ? World.S : 50 * World.MS, () -> waits.give(false));
+            world().after(answered ? pause() : 200 * World.MS, () -> waits.give(false));
             world().running.await(waits);
         }
     }
 
+    private long pause() {
+        if (deadline == UNLIMITED || !permitted()) {
+            return 4 * World.S;
+        }
+        return deadline - world().now() < 2 * World.S ? 200 * World.MS : World.S;
+    }
+
     private boolean ask() {
+        if (!member.estate.cloudNativePg()) {
+            return askFarAhead(UNLIMITED);
+        }
         SimKube kube = member.city.kube;
-        long timeout = retryTimeout.toNanos() / 2;
-        if (kube.patronis(kube::lock, timeout).isEmpty()) {
+        if (kube.patronis(kube::lock, timeout()).isEmpty()) {
             return false;
         }
-        long extended = world().now()
-                + (member.estate.mutant.is(Mutant.AGENT_WITHOUT_TIMEOUT) ? Duration.ofDays(1) : retryTimeout).toNanos();
-        var lease = new SimKube.Lock(member.name, World.BEGAN.plusNanos(world().now() + member.skew), 0);
-
+        long latest = world().now() + retryTimeout.toNanos();
+        var lease = new SimKube.Lock(member.name, clock(), 0);
         Optional<Boolean> verdict =
-                kube.patronis(() -> kube.verdict(lease), timeout).flatMap(answer -> answer);
+                kube.patronis(() -> kube.verdict(lease), timeout()).flatMap(answer -> answer);
         if (verdict.equals(Optional.of(false))) {
             setDeadline(0);
             return true;
         }
-        if (verdict.isPresent() && deadline != UNLIMITED) {
-            setDeadline(extended);
-        }
-        if (verdict.isPresent() && (deadline == UNLIMITED) == kube.bound) {
-            // The second request of the product. It is left out where its answer would change nothing.
-            Optional<Boolean> bound = kube.patronis(() -> kube.bound, timeout);
-            bound.ifPresent(managed -> setDeadline(managed ? extended : UNLIMITED));
-            return bound.isPresent();
-        }
+        return verdict.isPresent() && askFarAhead(latest);
+    }
+
+    private boolean askFarAhead(long latest) {
+        SimKube kube = member.city.kube;
+        record Verdict(boolean bound, Optional<Instant> permitEnd) {}
+        var never = new SimKube.Lock(member.name, Instant.MAX, 0);
+        Optional<Verdict> verdict = kube.patronis(
+                        () -> kube.verdict(never).map(_ -> new Verdict(kube.bound, kube.permitEnd())), timeout())
+                .flatMap(answer -> answer);
+        verdict.ifPresent(told -> setDeadline(
+                told.bound()
+                        ? told.permitEnd().map(end -> deadline(end, latest)).orElse(0L)
+                        : UNLIMITED));
         return verdict.isPresent();
+    }
+
+    private long deadline(Instant permitEnd, long latest) {
+        long end = world().now() + Duration.between(clock(), permitEnd).toNanos();
+        return switch (member.estate.mutant) {
+            case AGENT_WITHOUT_TIMEOUT -> world().now() + Duration.ofDays(1).toNanos();
+            case DEADLINE_OUTLIVES_PERMIT ->
+                world().now() < end
+                        ? world().now()
+                                + member.estate.scenario.timing().permit().toNanos()
+                        : 0;
+            default -> Math.min(end, latest);
+        };
+    }
+
+    private Instant clock() {
+        return World.BEGAN.plusNanos(world().now() + member.skew);
+    }
+
+    private long timeout() {
+        return permitted() ? Math.clamp((deadline - world().now()) / 2, World.S, 5 * World.S) : 5 * World.S;
+    }
+
+    /** The launcher waits for a deadline, and has the agent ask. Here Patroni tries again instead. */
+    boolean refusesPromotion() {
+        if (permitted() || member.city.fence.launcherIsOut()) {
+            return false;
+        }
+        sleeping.give(true);
+        world().after(50 * World.MS, member.supervisor::wake);
+        return true;
     }
 
     private void setDeadline(long next) {
@@ -123,9 +169,12 @@ final class SimAgent {
         }
     }
 
-    /** PostgreSQL has been started, or told to promote. */
+    /** PostgreSQL has been started, or told to promote. The launcher has the agent ask, and gives that a moment. */
     void notice() {
-        world().after(world().between(0, NOTICED_WITHIN), this::enforce);
+        if (!permitted()) {
+            sleeping.give(true);
+        }
+        world().after(NOTICED_WITHIN, this::enforce);
     }
 
     private boolean permitted() {
@@ -139,22 +188,29 @@ final class SimAgent {
                 && (database.primaryData || database.promoting)
                 && !permitted()
                 && !member.estate.mutant.is(Mutant.NO_AGENT)
-                && !member.city.fence.inEffect()) {
+                && !member.city.fence.launcherIsOut()) {
             world().trace(() -> member.name + " is stopped by its launcher");
-            member.kill();
+            if (member.estate.cloudNativePg()) {
+                member.kill();
+            } else {
+                database.crash();
+            }
         }
     }
 
     /** What its Pod shows beside what Patroni's does. */
     void showIn(Pod pod) {
-        pod.getMetadata().setLabels(Instances.selector(ClusterPorts.CITY));
         pod.getSpec()
                 .setInitContainers(
-                        member.city.fence.shown && !member.city.fence.withoutLauncher
+                        member.estate.cloudNativePg() && member.city.fence.shown && !member.city.fence.withoutLauncher
                                 ? List.of()
                                 : List.of(new ContainerBuilder()
                                         .withName(AgentStatus.CONTAINER)
                                         .build()));
+        if (!member.estate.cloudNativePg()) {
+            return;
+        }
+        pod.getMetadata().setLabels(Instances.selector(ClusterPorts.CITY));
         if (!member.up() && (member.database.spoilt || member.database.diskFull)) {
             pod.getStatus()
                     .getContainerStatuses()
@@ -179,16 +235,29 @@ final class SimAgent {
         }
         lastAnswer = lastAnswer.filter(_ -> database.log != null);
         return new AgentStatus(
-                podUid,
+                fence(podUid),
                 state,
                 !database.primaryData && database.log != null,
                 database.promoting,
                 permitted(),
-                deadline == UNLIMITED,
                 member.city.fence.shown && member.city.fence.withoutLauncher && database.state != Postgres.State.DOWN,
                 retryTimeout,
-                World.BEGAN.plusNanos(world().now() + member.skew),
+                clock(),
                 lastAnswer);
+    }
+
+    FenceStatus fence(String podUid) {
+        boolean launched = !(member.city.fence.shown && member.city.fence.withoutLauncher);
+        if (launched && member.database.state != Postgres.State.DOWN) {
+            watchedAt = world().now();
+        }
+        return new FenceStatus(
+                podUid,
+                deadline == UNLIMITED,
+                launched && world().now() - watchedAt < 5 * World.S,
+                Optional.of(deadline)
+                        .filter(end -> end != UNLIMITED)
+                        .map(end -> Duration.ofNanos(Math.max(0, end - world().now()))));
     }
 
     private static State state(Postgres database) {

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 /** What runs the databases of a history. */
 enum SimEngine {
     PATRONI,
+    /** Patroni with the fencing agent in each Pod. */
+    PATRONI_AGENT,
     CLOUDNATIVEPG;
 
     /** These edit Patroni's configuration or its lock, or need its REST API, its bootstrap or its way to stop. */
@@ -19,13 +21,15 @@ enum SimEngine {
             Fault.LOCAL_SWITCHOVER,
             Fault.POD_DELETED);
 
-    private static final Set<Fault> ONLY_CLOUDNATIVEPG = Set.of(Fault.CLOUDNATIVEPG_OPERATOR_DOWN, Fault.AGENT_CRASH);
-
     private static final Set<Fault> ONLY_IF_NAMED = Set.of(Fault.LEASE_CHANGED, Fault.SHARD_CHANGED);
 
     /** What goes wrong with it unless faults are named. One more would change the history of every seed. */
     List<Fault> faults() {
-        Set<Fault> ofTheOther = this == PATRONI ? ONLY_CLOUDNATIVEPG : ONLY_PATRONI;
+        Set<Fault> ofTheOther = switch (this) {
+            case PATRONI -> Set.of(Fault.CLOUDNATIVEPG_OPERATOR_DOWN, Fault.AGENT_CRASH);
+            case PATRONI_AGENT -> Set.of(Fault.CLOUDNATIVEPG_OPERATOR_DOWN);
+            case CLOUDNATIVEPG -> ONLY_PATRONI;
+        };
         return Stream.of(Fault.values())
                 .filter(fault -> !ofTheOther.contains(fault) && !ONLY_IF_NAMED.contains(fault))
                 .toList();

@@ -157,7 +157,7 @@ final class SimEstate {
      */
     long endsFrozenWithin() {
         var timing = scenario.timing();
-        return timing.fenceGrace(new dev.siaga.rules.failover.model.Observation.Missing(""))
+        return timing.demotionGrace(new dev.siaga.rules.failover.model.Observation.Missing(""))
                 .minus(timing.lock().loopWait())
                 .minus(timing.margin())
                 .toNanos();

@@ -230,6 +230,11 @@ final class SimKube {
         return Optional.of(admits(next)).filter(admitted -> admitted || !(judgedBy() instanceof Permit.Absent));
     }
 
+    /** The end that the admission policy names when it refuses a renewal far ahead. */
+    Optional<Instant> permitEnd() {
+        return judgedBy() instanceof Permit.Primary p && !p.closed() ? Optional.of(p.until()) : Optional.empty();
+    }
+
     private boolean mayLeaveStandby() {
         return judgedBy() instanceof Permit.Primary p
                 && !p.closed()

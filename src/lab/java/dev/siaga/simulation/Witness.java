@@ -309,8 +309,10 @@ final class Witness implements SimEtcd.Witness {
             current = member.database.log.timeline();
             return;
         }
-        Permit permit = city.kube.permitFelt(
-                estate.scenario.timing().fenceGrace(new Observation.Missing("")).toNanos());
+        Permit permit = city.kube.permitFelt(estate.scenario
+                .timing()
+                .demotionGrace(new Observation.Missing(""))
+                .toNanos());
         Optional<Win> win = Optional.ofNullable(permit instanceof Permit.Primary p ? wins.get(p.epoch()) : null);
         if (win.isEmpty() || !win.get().city().equals(city.city)) {
             violated("I3: %s is promoted under the permit %s".formatted(member.name, permit));

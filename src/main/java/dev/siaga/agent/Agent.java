@@ -1,6 +1,8 @@
 package dev.siaga.agent;
 
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.agent.StatusServer.Reply;
 import java.io.IOException;
@@ -10,65 +12,81 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The fencing agent. It extends the {@link Deadline} while the API server admits this instance as primary, and reports
- * to the operator.
+ * The fencing agent. It extends the {@link Deadline} to the end of the city's permit, and reports to the operator.
  */
 public final class Agent {
     /** The argument that starts it instead of the operator. */
     public static final String COMMAND = "agent";
 
-    private static final Duration VERDICT_POLL = Duration.ofMillis(25);
+    private static final Duration TICK = Duration.ofMillis(40);
     private static final Duration SHUTDOWN_POLL = Duration.ofMillis(100);
-
-    private static final Duration RECHECK_EVERY = Duration.ofMillis(50);
     private static final Duration RECHECK_WAIT = Duration.ofMillis(200);
-    private static final Duration STUCK_AFTER = Duration.ofSeconds(2);
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
+
+    /** After a request without a verdict, and shortly before the deadline, the agent asks this often. */
+    private static final Duration HURRIED = Duration.ofMillis(200);
+
+    /** Nothing has to be extended then, and the launcher has the agent ask at once when it needs a deadline. */
+    private static final Duration WITHOUT_DEADLINE = Duration.ofSeconds(4);
+
+    private static final Duration HURRY_BEFORE = Duration.ofSeconds(2);
     private static final int BACKLOG = 1024;
     private static final int USAGE = 2;
 
+    private final String podUid;
+    private final Launcher launcher;
     private final Deadline deadline;
     private final PermitCheck check;
 
-    private final ShutdownWatch shutdown;
-    private final StatusReport report;
+    /** Patroni reports its PostgreSQL itself, so these two are only for CloudNativePG. */
+    private final Optional<ShutdownWatch> shutdown;
+
+    private final Optional<StatusReport> report;
+
     private final ChangeLog verdicts = new ChangeLog();
-    private final Semaphore recheck = new Semaphore(0);
+    private final AtomicBoolean recheck = new AtomicBoolean();
     private volatile long aliveAt = System.nanoTime();
 
-    private Agent(AgentSettings settings, PodProcesses processes) throws IOException {
-        var launcher = new Launcher(settings.state());
-        launcher.install();
-        deadline = new Deadline(settings.state());
+    private Agent(AgentSettings settings) throws IOException {
+        podUid = settings.podUid();
+        launcher = new Launcher(settings.programs());
+        deadline = new Deadline(launcher.state());
         check = new PermitCheck(settings, deadline);
-        shutdown = new ShutdownWatch(settings.data(), processes);
-        report = new StatusReport(settings, processes, launcher, deadline);
+        if (settings.engine() instanceof AgentSettings.CloudNativePg engine) {
+            var processes = new PodProcesses();
+            if (!processes.shared()) {
+                throw new IllegalArgumentException(
+                        "the agent can't see PostgreSQL's processes: set shareProcessNamespace in the Pod");
+            }
+            launcher.install();
+            shutdown = Optional.of(new ShutdownWatch(engine.data(), processes));
+            report = Optional.of(new StatusReport(engine, processes, launcher, deadline));
+        } else {
+            launcher.installForPatroni();
+            shutdown = Optional.empty();
+            report = Optional.empty();
+        }
     }
 
     /** Returns only with the exit code of a failure. */
     public static int run(List<String> arguments) {
         var log = new ChangeLog();
         try {
-            var processes = new PodProcesses();
             AgentSettings settings = AgentSettings.of(arguments, System.getenv());
-            if (!processes.shared()) {
-                throw new IllegalArgumentException(
-                        "the agent can't see PostgreSQL's processes: set shareProcessNamespace in the Pod");
-            }
-            if (!Files.isWritable(settings.state())) {
+            if (!Files.isWritable(settings.volume())) {
                 throw new IllegalArgumentException(
                         "the Pod has no volume for the launcher at %s: repeat kubectl siaga init --cluster-patch"
-                                .formatted(settings.state()));
+                                .formatted(settings.volume()));
             }
             // An agent that has lost a thread must end, so that the kubelet starts it again.
             Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
                 log.say("error: " + failure);
                 Runtime.getRuntime().halt(1);
             });
-            new Agent(settings, processes).work();
+            new Agent(settings).work();
         } catch (IllegalArgumentException e) {
             log.say("error: " + e.getMessage());
             return USAGE;
@@ -80,46 +98,50 @@ public final class Agent {
 
     private void work() throws IOException, InterruptedException {
         // The database's container starts when this agent answers, and a primary needs a deadline then.
-        ask();
-        Thread.ofPlatform().daemon().name("permit-check").start(this::askForEver);
+        Duration pause = ask();
+        Thread.ofPlatform().daemon().name("permit-check").start(() -> askForEver(pause));
         serve();
         while (true) {
-            if (shutdown.endConsumers(System.nanoTime())) {
+            if (shutdown.filter(watch -> watch.endConsumers(System.nanoTime())).isPresent()) {
                 new ChangeLog().say("Logical consumers held up PostgreSQL's shutdown: ended their walsenders.");
             }
             aliveAt = System.nanoTime();
-            Thread.sleep(SHUTDOWN_POLL);
+            Thread.sleep(shutdown.isPresent() ? SHUTDOWN_POLL : STUCK_AFTER.dividedBy(2));
         }
     }
 
-    private void askForEver() {
+    private void askForEver(Duration firstPause) {
         try {
-            while (true) {
-                Thread.sleep(RECHECK_EVERY);
-                if (recheck.tryAcquire(
-                        CloudNativePgTraits.CHECK_EVERY.minus(RECHECK_EVERY).toMillis(), TimeUnit.MILLISECONDS)) {
-                    recheck.drainPermits();
-                }
-                ask();
+            for (Duration pause = firstPause; ; pause = ask()) {
+                long due = System.nanoTime() + pause.toNanos();
+                do {
+                    Thread.sleep(TICK);
+                } while (System.nanoTime() - due < 0 && !recheck.getAndSet(false) && !launcher.wantsDeadline());
             }
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private void ask() throws IOException {
+    /** Returns the pause until the next request. */
+    private Duration ask() throws IOException, InterruptedException {
         Optional<String> failure = check.ask();
+        Optional<Duration> remaining = deadline.remaining();
+        verdicts.say(
+                failure.map(why -> "The API server gave no verdict: " + why).orElseGet(() -> verdict(remaining)));
         if (failure.isPresent()) {
-            recheck.release();
+            return HURRIED;
         }
-        verdicts.say(failure.isPresent() ? "The API server gave no verdict: " + failure.get() : verdict());
+        return remaining
+                .filter(Duration::isPositive)
+                .map(left -> left.compareTo(HURRY_BEFORE) < 0 ? HURRIED : CloudNativePgTraits.CHECK_EVERY)
+                .orElse(WITHOUT_DEADLINE);
     }
 
-    private String verdict() throws IOException {
-        if (deadline.isLifted()) {
-            return "Siaga doesn't manage this Cluster, so its primary has no deadline.";
-        }
-        return deadline.holdsAt(Deadline.now()) ? "This instance may be primary." : "This instance may not be primary.";
+    private static String verdict(Optional<Duration> remaining) {
+        return remaining
+                .map(left -> left.isPositive() ? "This instance may be primary." : "This instance may not be primary.")
+                .orElse("Siaga doesn't manage this database, so its primary has no deadline.");
     }
 
     private void serve() throws IOException {
@@ -150,16 +172,23 @@ public final class Agent {
         };
     }
 
+    /** Writes what {@code FenceStatus} reads. */
     private Reply status() throws IOException, InterruptedException {
-        return new Reply(HttpURLConnection.HTTP_OK, report.now().toString());
+        ObjectNode status = report.isPresent() ? report.get().now() : JsonNodeFactory.instance.objectNode();
+        Optional<Duration> remaining = deadline.remaining();
+        status.put("podUid", podUid)
+                .put("disarmed", remaining.isEmpty())
+                .put("watched", launcher.watched().isPresent());
+        remaining.ifPresent(left -> status.put("remainingMillis", left.toMillis()));
+        return new Reply(HttpURLConnection.HTTP_OK, status.toString());
     }
 
     /** The caller only makes the agent ask sooner. The verdict is still the API server's. */
     private void awaitPermission() throws IOException, InterruptedException {
         long end = System.nanoTime() + RECHECK_WAIT.toNanos();
-        while ((deadline.isLifted() || !deadline.holdsAt(Deadline.now())) && System.nanoTime() - end < 0) {
-            recheck.release();
-            Thread.sleep(VERDICT_POLL);
+        while (deadline.remaining().filter(Duration::isPositive).isEmpty() && System.nanoTime() - end < 0) {
+            recheck.set(true);
+            Thread.sleep(TICK);
         }
     }
 }

@@ -1,10 +1,12 @@
 package dev.siaga.agent;
 
+import dev.siaga.rules.words.Longer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Until when PostgreSQL may be primary. It is a file, which the {@link Launcher} enforces whether the agent runs or not.
@@ -32,7 +34,7 @@ final class Deadline {
     }
 
     void set(Duration uptime) throws IOException {
-        write(Long.toString(uptime.toMillis() / MILLIS_OF_A_TICK));
+        write(Long.toString(Math.max(0, uptime.toMillis()) / MILLIS_OF_A_TICK));
     }
 
     void expire() throws IOException {
@@ -44,13 +46,17 @@ final class Deadline {
         write(UNLIMITED);
     }
 
-    boolean isLifted() throws IOException {
-        return read().equals(UNLIMITED);
+    /** Zero once it has passed, and empty while it is lifted. */
+    Optional<Duration> remaining() throws IOException {
+        String deadline = read();
+        return deadline.equals(UNLIMITED)
+                ? Optional.empty()
+                : Optional.of(Longer.of(Duration.ZERO, ofTicks(deadline).minus(now())));
     }
 
-    boolean holdsAt(Duration uptime) throws IOException {
-        String deadline = read();
-        return deadline.equals(UNLIMITED) || uptime.compareTo(ofTicks(deadline)) < 0;
+    /** Whether PostgreSQL may be primary now. */
+    boolean holds() throws IOException {
+        return remaining().map(Duration::isPositive).orElse(true);
     }
 
     private String read() throws IOException {

@@ -1,13 +1,15 @@
 package dev.siaga.agent;
 
+import dev.siaga.adapter.agent.GuardScripts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,37 +20,74 @@ final class Launcher {
     private static final Duration SILENT_AFTER = Duration.ofSeconds(5);
 
     private static final Pattern REPORT = Pattern.compile(" *(\\d+) +(\\d+) (primary|standby)\n");
+    private static final int EXECUTABLE = 0755;
+
+    /** As in {@code /tmp}: PostgreSQL may be another user, who adds files but can't replace the agent's. */
+    private static final int SHARED = 01777;
 
     /** @param primary whether this run of PostgreSQL has ever been without {@code standby.signal} */
-    record Watched(boolean primary, boolean toldToPromote) {}
+    record Watched(long postmaster, boolean primary, boolean toldToPromote) {}
 
-    private final Path folder;
+    private final Path programs;
+    private FileTime lastWanted = FileTime.fromMillis(0);
 
-    Launcher(Path folder) {
-        this.folder = folder;
+    Launcher(Path programs) {
+        this.programs = programs;
+    }
+
+    /** The folder of the deadline, and of the launcher's reports. */
+    Path state() {
+        return programs.resolve("state");
+    }
+
+    void install() throws IOException {
+        Files.setAttribute(Files.createDirectories(state()), "unix:mode", SHARED);
+        String launcher = script("launcher.sh");
+        install("postgres", launcher);
+        install("pg_ctl", launcher);
+    }
+
+    /** Patroni also gets the guard scripts, and a stand-in that has it run all of them. */
+    void installForPatroni() throws IOException {
+        install();
+        for (Map.Entry<String, String> guard : GuardScripts.files().entrySet()) {
+            install(guard.getKey(), guard.getValue());
+        }
+        install("patroni", script("patroni.sh"));
     }
 
     /** By a rename, because bash reads a script while it runs it. */
-    void install() throws IOException {
-        for (String name : List.of("postgres", "pg_ctl")) {
-            Path next = folder.resolve(name + ".next");
-            try (InputStream script = Launcher.class.getResourceAsStream("/agent/launcher.sh")) {
-                Files.copy(script, next, StandardCopyOption.REPLACE_EXISTING);
-            }
-            Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    private void install(String name, String script) throws IOException {
+        Path next = Files.writeString(programs.resolve(name + ".next"), script);
+        Files.setAttribute(next, "unix:mode", EXECUTABLE);
+        Files.move(next, programs.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static String script(String name) throws IOException {
+        try (InputStream text = Launcher.class.getResourceAsStream("/agent/" + name)) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    /** Empty if no watcher would stop this postmaster: it wasn't started by the launcher, or its watcher is frozen. */
-    Optional<Watched> watched(long postmaster) throws IOException {
-        Path file = folder.resolve("watcher");
+    /** Empty if no watcher runs: no postmaster was started by the launcher, or its watcher is frozen. */
+    Optional<Watched> watched() throws IOException {
+        Path file = state().resolve("watcher");
         Matcher report = REPORT.matcher(Files.exists(file) ? Files.readString(file) : "");
         boolean alive = report.matches()
-                && Long.parseLong(report.group(1)) == postmaster
                 && Deadline.now().minus(Deadline.ofTicks(report.group(2))).abs().compareTo(SILENT_AFTER) < 0;
         return alive
-                ? Optional.of(new Watched(report.group(3).equals("primary"), Files.exists(folder.resolve("promoting"))))
+                ? Optional.of(new Watched(
+                        Long.parseLong(report.group(1)),
+                        report.group(3).equals("primary"),
+                        Files.exists(state().resolve("promoting"))))
                 : Optional.empty();
+    }
+
+    /** Whether a start or a promotion has waited for a deadline since the last call. One thread calls it. */
+    boolean wantsDeadline() throws IOException {
+        Path file = state().resolve("wanted");
+        FileTime before = lastWanted;
+        lastWanted = Files.exists(file) ? Files.getLastModifiedTime(file) : before;
+        return !lastWanted.equals(before);
     }
 }

@@ -1,48 +1,49 @@
 package dev.siaga.agent;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
+import dev.siaga.rules.words.Longer;
+import dev.siaga.rules.words.Shorter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Asks the API server whether this instance may hold its Cluster's Lease now. The request is a dry run, so it changes
- * nothing, and needs no right that the instance lacks. The admission policy answers it by the city's permit.
+ * Learns from the API server until when this member may be primary, and sets the {@link Deadline} to that.
  *
- * <p>No permit lasts for a year. So a request for a renewal that far ahead is admitted only if the policy isn't bound to
- * the Cluster, which means that Siaga doesn't manage it.
+ * <p>It asks by a dry run for a renewal of the engine's own lock, so it needs no right that the member lacks. The renewal
+ * is a year ahead, and no permit lasts that long. So the admission policy refuses it, and names the permit's end. The
+ * request is admitted only if the policy isn't bound to the database, which means that Siaga doesn't manage it.
  */
 final class PermitCheck {
-    /** The refusals of config/components/cloudnativepg/admission.yaml begin so. Other errors are no verdict. */
-    static final String REFUSAL = "this instance may not be primary";
+    /** The words by which the admission policies refuse a lock. Other errors are no verdict. */
+    private static final Pattern REFUSAL = Pattern.compile(
+            "this instance may not be primary|the primacy of this city ended|this city has no permit to hold a leader lock");
+
+    private static final Pattern PERMIT_END = Pattern.compile("(?:ended|ends) at (\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z)");
 
     private static final DateTimeFormatter MICRO_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
-    /** The instance manager renews the Lease too, and a write over an older version is a conflict. */
+
+    /** CloudNativePG renews its Lease too, and a write over an older version is a conflict. */
     private static final int TRIES = 3;
 
     private static final Duration BEYOND_EVERY_PERMIT = Duration.ofDays(365);
-    /** So often the agent asks whether Siaga still manages the Cluster. While it doesn't, the agent asks each time. */
-    private static final Duration BINDING_CHECK_EVERY = Duration.ofSeconds(5);
+    private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(5);
 
     /** An answer of the API server that is neither a yes nor the admission policy's no. */
     private static final class NoVerdict extends IOException {
@@ -55,125 +56,115 @@ final class PermitCheck {
         }
     }
 
-    private record Reply(int status, byte[] body) {}
-
     private final AgentSettings settings;
     private final Deadline deadline;
-    private final URI lease;
-    private final SSLSocketFactory tls;
-    private Duration bindingCheckAt = Duration.ZERO;
+    private final ApiServer api;
 
     PermitCheck(AgentSettings settings, Deadline deadline) throws IOException {
         this.settings = settings;
         this.deadline = deadline;
-        this.lease = settings.apiServer()
-                .resolve("/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s"
-                        .formatted(
-                                Files.readString(settings.account().resolve("namespace"))
-                                        .strip(),
-                                settings.cluster()));
-        this.tls = trusting(settings.account().resolve("ca.crt"));
+        this.api = new ApiServer(settings);
     }
 
     /** Updates the deadline by the verdict. Without a verdict it leaves the deadline alone, and returns why. */
-    Optional<String> ask() {
+    Optional<String> ask() throws InterruptedException {
         for (int tried = 1; ; tried++) {
             try {
-                askOnce();
+                switch (settings.engine()) {
+                    case AgentSettings.Patroni patroni -> askForLeaderLock(patroni);
+                    case AgentSettings.CloudNativePg cloudNativePg -> askForLease(cloudNativePg);
+                }
                 return Optional.empty();
             } catch (NoVerdict e) {
                 if (e.status != HttpURLConnection.HTTP_CONFLICT || tried == TRIES) {
                     return Optional.of(e.getMessage());
                 }
-            } catch (IOException | MalformedAnswer e) {
+            } catch (IOException | MalformedAnswer | DateTimeParseException e) {
                 return Optional.of(e.toString());
             }
         }
     }
 
-    private void askOnce() throws IOException {
-        Reply read = send("GET", lease, new byte[0]);
-        if (read.status() != HttpURLConnection.HTTP_OK) {
+    private void askForLeaderLock(AgentSettings.Patroni patroni) throws IOException, InterruptedException {
+        String name = settings.cluster() + (patroni.endpoints() ? "" : "-leader");
+        ObjectNode lock = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", "v1")
+                .put("kind", patroni.endpoints() ? "Endpoints" : "ConfigMap");
+        ObjectNode metadata = lock.putObject("metadata").put("name", name);
+        metadata.putObject("labels").put(patroni.scopeLabel(), settings.cluster());
+        // In a standby city any other name may hold the lock without a time limit.
+        metadata.putObject("annotations").put("leader", AgentStatus.CONTAINER).put("renewTime", farAhead());
+        URI address = api.address("api/v1", patroni.endpoints() ? "endpoints" : "configmaps", name);
+        follow(refusal(api.tryApply(address, lock, timeout())), Optional.empty());
+    }
+
+    /** The first renewal is for now, because only that shows whether another instance is the one that may be primary. */
+    private void askForLease(AgentSettings.CloudNativePg engine) throws IOException, InterruptedException {
+        URI address = api.address("apis/coordination.k8s.io/v1", "leases", settings.cluster());
+        ApiServer.Reply read = api.get(address, timeout());
+        if (!read.succeeded()) {
             throw new NoVerdict(read.status());
         }
-        if (!(Fields.tree(read.body()) instanceof ObjectNode held)) {
+        if (!(Fields.tree(read.body().getBytes(StandardCharsets.UTF_8)) instanceof ObjectNode lease)) {
             throw new MalformedAnswer("no Lease");
         }
+        ObjectNode spec = lease.withObject("/spec").put("holderIdentity", settings.pod());
         // Counted from before the request, so that a late answer extends nothing.
-        Duration sent = Deadline.now();
-        if (!admits(held, Instant.now())) {
+        Duration latest = Deadline.now().plus(engine.retryTimeout());
+        if (!mayHoldNow(address, lease)) {
             deadline.expire();
             return;
         }
-        boolean lifted = deadline.isLifted();
-        if (!lifted) {
-            deadline.set(sent.plus(settings.retryTimeout()));
-        }
-        if (lifted || sent.compareTo(bindingCheckAt) >= 0) {
-            if (admits(held, Instant.now().plus(BEYOND_EVERY_PERMIT))) {
-                deadline.lift();
-            } else {
-                deadline.set(sent.plus(settings.retryTimeout()));
-            }
-            bindingCheckAt = sent.plus(BINDING_CHECK_EVERY);
+        spec.put("renewTime", farAhead());
+        Optional<String> refusal = refusal(api.tryUpdate(address, lease, timeout()));
+        // A refusal without a time may mean that the permit was closed between the two requests.
+        if (refusal.filter(words -> !PERMIT_END.matcher(words).find()).isPresent() && !mayHoldNow(address, lease)) {
+            deadline.expire();
+        } else {
+            follow(refusal, Optional.of(latest));
         }
     }
 
-    private boolean admits(ObjectNode held, Instant renewal) throws IOException {
-        held.withObject("/spec").put("holderIdentity", settings.pod()).put("renewTime", MICRO_TIME.format(renewal));
-        Reply verdict =
-                send("PUT", URI.create(lease + "?dryRun=All"), held.toString().getBytes(StandardCharsets.UTF_8));
-        boolean admitted = verdict.status() == HttpURLConnection.HTTP_OK;
-        if (!admitted && !new String(verdict.body(), StandardCharsets.UTF_8).contains(REFUSAL)) {
-            throw new NoVerdict(verdict.status());
-        }
-        return admitted;
+    private boolean mayHoldNow(URI address, ObjectNode lease) throws IOException, InterruptedException {
+        lease.withObject("/spec").put("renewTime", MICRO_TIME.format(Instant.now()));
+        return refusal(api.tryUpdate(address, lease, timeout())).isEmpty();
     }
 
-    /** Half the timeout for each request leaves time to try another API server. */
-    private Reply send(String method, URI address, byte[] body) throws IOException {
-        Duration timeout = settings.retryTimeout().dividedBy(2);
-        var connection = (HttpsURLConnection) address.toURL().openConnection();
-        connection.setSSLSocketFactory(tls);
-        connection.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
-        connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
-        connection.setInstanceFollowRedirects(false);
-        connection.setRequestMethod(method);
-        connection.setRequestProperty("User-Agent", "siaga-agent");
-        connection.setRequestProperty("Accept", "application/json");
-        // The kubelet replaces the token from time to time.
-        connection.setRequestProperty(
-                "Authorization",
-                "Bearer "
-                        + Files.readString(settings.account().resolve("token")).strip());
-        if (body.length > 0) {
-            connection.setRequestProperty("Content-Type", "application/json");
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(body);
+    /** The earliest of the known ends counts. If none is known, this member may not be primary. */
+    private void follow(Optional<String> refusal, Optional<Duration> latest) throws IOException {
+        if (refusal.isEmpty()) {
+            deadline.lift();
+            return;
         }
-        int status = connection.getResponseCode();
-        try (InputStream answer = status < HttpURLConnection.HTTP_BAD_REQUEST
-                ? connection.getInputStream()
-                : connection.getErrorStream()) {
-            return new Reply(status, answer == null ? new byte[0] : answer.readAllBytes());
-        }
+        // The uptime is read first: a pause between the two clocks then makes the deadline earlier, not later.
+        Duration uptime = Deadline.now();
+        Stream<Duration> permitEnd = PERMIT_END
+                .matcher(refusal.get())
+                .results()
+                .map(end -> uptime.plus(Duration.between(Instant.now(), Instant.parse(end.group(1)))));
+        deadline.set(Stream.concat(permitEnd, latest.stream())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ZERO));
     }
 
-    private static SSLSocketFactory trusting(Path authority) throws IOException {
-        try (InputStream pem = Files.newInputStream(authority)) {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (Certificate certificate :
-                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                trusted.setCertificateEntry("authority-" + trusted.size(), certificate);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context.getSocketFactory();
-        } catch (GeneralSecurityException e) {
-            throw new IOException(authority + " holds no usable certificate", e);
+    /** Empty if the request was admitted. */
+    private static Optional<String> refusal(ApiServer.Reply reply) throws NoVerdict {
+        if (!reply.succeeded() && !REFUSAL.matcher(reply.body()).find()) {
+            throw new NoVerdict(reply.status());
         }
+        return Optional.of(reply.body()).filter(_ -> !reply.succeeded());
+    }
+
+    private static String farAhead() {
+        return MICRO_TIME.format(Instant.now().plus(BEYOND_EVERY_PERMIT));
+    }
+
+    /** Half of the time that is left, so that another API server can still be tried. */
+    private Duration timeout() throws IOException {
+        return deadline.remaining()
+                .filter(Duration::isPositive)
+                .map(left -> Shorter.of(LONGEST_TIMEOUT, Longer.of(SHORTEST_TIMEOUT, left.dividedBy(2))))
+                .orElse(LONGEST_TIMEOUT);
     }
 }

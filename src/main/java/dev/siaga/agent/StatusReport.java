@@ -2,7 +2,7 @@ package dev.siaga.agent;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.siaga.adapter.cloudnativepg.AgentStatus.State;
+import dev.siaga.adapter.agent.AgentStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -13,12 +13,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Writes what {@code AgentStatus} reads. */
+/** Writes what {@code AgentStatus} reads of an instance of CloudNativePG. */
 final class StatusReport {
     /** Shorter than the operator waits, so that it can tell a frozen PostgreSQL from a silent agent. */
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
 
-    private final AgentSettings settings;
+    private final AgentSettings.CloudNativePg settings;
     private final PodProcesses processes;
     private final Launcher launcher;
     private final Deadline deadline;
@@ -26,7 +26,7 @@ final class StatusReport {
     private final ChangeLog failures = new ChangeLog();
     private volatile Optional<ObjectNode> lastAnswer = Optional.empty();
 
-    StatusReport(AgentSettings settings, PodProcesses processes, Launcher launcher, Deadline deadline) {
+    StatusReport(AgentSettings.CloudNativePg settings, PodProcesses processes, Launcher launcher, Deadline deadline) {
         this.settings = settings;
         this.processes = processes;
         this.launcher = launcher;
@@ -40,10 +40,8 @@ final class StatusReport {
     ObjectNode now() throws IOException, InterruptedException {
         ObjectNode status = JsonNodeFactory.instance
                 .objectNode()
-                .put("podUid", settings.podUid())
                 .put("retryTimeoutMillis", settings.retryTimeout().toMillis())
-                .put("disarmed", deadline.isLifted())
-                .put("permitted", deadline.holdsAt(Deadline.now()));
+                .put("permitted", deadline.holds());
         Optional<ObjectNode> answer = running() ? ask() : Optional.empty();
         State state = answer.isPresent() ? State.RUNNING : withoutAnswer();
         Optional<ObjectNode> last = answer.or(() -> lastAnswer).filter(_ -> state != State.NO_DATA);
@@ -55,7 +53,8 @@ final class StatusReport {
 
     private void putRole(ObjectNode status) throws IOException {
         Optional<Long> pid = postmaster().map(Postmaster::pid);
-        Optional<Launcher.Watched> watched = pid.isPresent() ? launcher.watched(pid.get()) : Optional.empty();
+        Optional<Launcher.Watched> watched =
+                launcher.watched().filter(run -> pid.equals(Optional.of(run.postmaster())));
         boolean promoteFile = Files.exists(settings.data().resolve("promote"));
         boolean standby = watched.filter(Launcher.Watched::primary).isEmpty()
                 && Files.exists(settings.data().resolve("standby.signal"));

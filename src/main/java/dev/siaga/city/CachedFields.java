@@ -1,6 +1,6 @@
 package dev.siaga.city;
 
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;

@@ -1,7 +1,8 @@
 package dev.siaga.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentClient;
+import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterRequirements;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.wire.Fields;
@@ -96,7 +97,7 @@ final class ClusterObjects {
                 city.scope(),
                 ClusterRequirements.unmet(found, estate, self),
                 instances(cluster, city).stream()
-                        .filter(pod -> !Instances.hasAgent(pod))
+                        .filter(pod -> !AgentClient.hasAgent(pod))
                         .map(pod -> pod.getMetadata().getName())
                         .toList());
     }

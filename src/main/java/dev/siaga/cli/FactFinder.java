@@ -1,5 +1,6 @@
 package dev.siaga.cli;
 
+import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.CityClusterStatus;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
@@ -142,7 +143,8 @@ final class FactFinder {
                         .map(_ -> known(() -> ClusterObjects.facts(cluster, local, usable.estate(), new City(city)))),
                 new Facts.Failover(
                         usable.estate().alwaysWaitForFence(),
-                        !usable.estate().engine().overwritesSyncStandbyNames(owner.name())));
+                        !usable.estate().engine().overwritesSyncStandbyNames(owner.name()),
+                        AgentClient.haveAgents(members)));
     }
 
     static <T> Known<T> known(Supplier<T> question) {

@@ -129,7 +129,7 @@ final class FenceCommand extends ClusterCommand implements Callable<Integer> {
 
     /** The fence is closed when every member is seen not to accept writes; what can't be seen is never taken for closed. */
     private int await(Supplier<Writers> writers, LocalCity local, Timing timing) {
-        Duration patience = timing.fenceGrace(new Observation.Missing("seen from a terminal"))
+        Duration patience = timing.demotionGrace(new Observation.Missing("seen from a terminal"))
                 .plus(timing.margin())
                 .plus(SPARE);
         Instant end = Instant.now().plus(patience);

@@ -1,7 +1,7 @@
 package dev.siaga.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.siaga.adapter.cloudnativepg.AgentSidecar;
+import dev.siaga.adapter.agent.AgentSidecar;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.rules.failover.model.Estate;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -64,7 +64,7 @@ record FoundCluster(
                         .noneMatch(volume -> volume.getName().equals(AgentSidecar.ACCOUNT_VOLUME)));
     }
 
-    private static Optional<String> image(Cluster cluster, String operators) {
+    static Optional<String> image(Cluster cluster, String operators) {
         try {
             return cluster.find(Deployment.class, operators, "siaga")
                     .map(found -> found.getSpec()
@@ -76,6 +76,12 @@ record FoundCluster(
         } catch (Problem.Forbidden _) {
             return Optional.empty();
         }
+    }
+
+    static String agentImage(Optional<String> ofOperator, String operators) {
+        return ofOperator.orElseThrow(() -> new Problem(
+                "the Deployment siaga in the namespace %s can't be read, and the agent needs its image: install Siaga first, or name --operator-namespace"
+                        .formatted(operators)));
     }
 
     private static String name(JsonNode cluster) {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.siaga.adapter.cloudnativepg.AgentSidecar;
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentSidecar;
+import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.wire.Fields;
@@ -133,10 +133,7 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
     }
 
     private String podPatch(FoundCluster own) {
-        String image = own.image()
-                .orElseThrow(() -> new Problem(
-                        "the Deployment siaga in the namespace %s can't be read, and the agent needs its image: install Siaga first, or name --operator-namespace"
-                                .formatted(operators)));
+        String image = FoundCluster.agentImage(own.image(), operators);
         JsonNode agent = json(AgentSidecar.patch(image, CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT));
         ArrayNode steps = JsonNodeFactory.instance.arrayNode();
         // The steps of an earlier run go, so that this also upgrades the agent.

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,7 +64,7 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
             names = "--cluster-patch",
             paramLabel = "CITY",
             description =
-                    "Instead of the manifests, write the merge patch that prepares this city's Cluster of CloudNativePG: for kubectl patch --type=merge --patch-file.")
+                    "Instead of the manifests, write the patch that adds the fencing agent to this city's database: for kubectl patch --patch-file. A Cluster of CloudNativePG is also prepared by it, and needs --type=merge.")
     private Optional<String> patchFor = Optional.empty();
 
     @Option(
@@ -105,6 +106,10 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
             return 0;
         }
         Search<FoundCluster> found = search(contexts, cluster -> FoundCluster.in(cluster, clusters, operators));
+        if (patchFor.isPresent() && clusters.isEmpty() && (found.byCity().isEmpty() || scope.isPresent())) {
+            write(patchOfPatroni(contexts, patchFor.get(), found.notes()));
+            return 0;
+        }
         if (found.byCity().isEmpty()) {
             boolean several = found.notes().stream().anyMatch(note -> note.contains("--cluster"));
             throw new Problem(
@@ -120,6 +125,19 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
         var init = new InitCloudNativePg(estate, names, found.byCity(), operators);
         write(patchFor.map(init::patch).orElseGet(() -> init.manifests(witness, found.notes())));
         return 0;
+    }
+
+    private String patchOfPatroni(Map<String, String> contexts, String city, List<String> ofCloudNativePg) {
+        if (!contexts.containsKey(city)) {
+            throw new Problem("--cluster-patch must name one of the cities: " + String.join(", ", contexts.keySet()));
+        }
+        Search<String> patch =
+                search(Map.of(city, contexts.get(city)), cluster -> InitAgent.patch(cluster, scope, operators));
+        return Optional.ofNullable(patch.byCity().get(city))
+                .orElseThrow(() -> new Problem(Stream.concat(
+                                patch.notes().stream(),
+                                ofCloudNativePg.stream().filter(note -> note.contains("--cluster")))
+                        .collect(Collectors.joining("; "))));
     }
 
     /** @param any one that was found, perhaps in a context of no city */
@@ -181,7 +199,7 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
             throw new UncheckedIOException(e);
         }
         output().lines(List.of((patchFor.isPresent()
-                        ? "wrote %s: read it, then kubectl patch the Cluster with it"
+                        ? "wrote %s: read it, then kubectl patch the database with it"
                         : "wrote %s: read it, then kubectl apply -f it in every city")
                 .formatted(file.get())));
     }

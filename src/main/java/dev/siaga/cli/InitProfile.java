@@ -21,6 +21,9 @@ record InitProfile(Kind kind, String why) {
     /** A renewal needs up to four round trips, and the fast profile has one every second. */
     private static final Duration LONGEST_ROUND_TRIP = Duration.ofMillis(250);
 
+    private static final String AGENT =
+            "With the fencing agent, a failover doesn't wait for Patroni's timeouts: run init with --cluster-patch=CITY (docs/agent.md).";
+
     private static final Map<String, String> PROVIDER_BY_VERSION =
             Map.of("-eks-", "EKS", "-gke.", "GKE", "-aliyun", "ACK", "+IKS", "IKS");
     private static final Map<String, String> PROVIDER_BY_HOST =
@@ -94,7 +97,8 @@ record InitProfile(Kind kind, String why) {
         if (!isFast()) {
             return List.of(
                     "Profile: standard. " + why,
-                    "For a shorter failover, run init with --profile fast (docs/failover-time.md).");
+                    "For a shorter failover, run init with --profile fast (docs/failover-time.md).",
+                    AGENT);
         }
         return List.of(
                 "Profile: fast. " + why,
@@ -104,6 +108,7 @@ record InitProfile(Kind kind, String why) {
                 "  livenessProbe of Patroni: {periodSeconds: 1, timeoutSeconds: 2, failureThreshold: 3, terminationGracePeriodSeconds: 1}",
                 "  guard-promotion.py: --after 7",
                 "  libpq: connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=2 keepalives_interval=1 target_session_attrs=read-write",
-                "  JDBC: connectTimeout=1&socketTimeout=3&tcpKeepAlive=true&targetServerType=primary, if no query takes 3 s");
+                "  JDBC: connectTimeout=1&socketTimeout=3&tcpKeepAlive=true&targetServerType=primary, if no query takes 3 s",
+                AGENT);
     }
 }

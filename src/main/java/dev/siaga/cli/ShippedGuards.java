@@ -1,5 +1,7 @@
 package dev.siaga.cli;
 
+import dev.siaga.adapter.agent.AgentClient;
+import dev.siaga.adapter.agent.GuardScripts;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.LocalCity;
@@ -10,34 +12,15 @@ import io.fabric8.kubernetes.api.model.ConfigMapProjection;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The guards for the database's Pods, as this version ships them. */
 final class ShippedGuards {
     static final String CONFIG_MAP = "siaga-guards";
-    private static final List<String> FILES =
-            List.of("guard-promotion.py", "guard-rewind.sh", "keep-wal.py", "log-end.py", "lost-transactions.py");
 
     private ShippedGuards() {}
-
-    static Map<String, String> files() {
-        Map<String, String> files = new TreeMap<>();
-        for (String name : FILES) {
-            try (InputStream text = ShippedGuards.class.getResourceAsStream("/guards/" + name)) {
-                files.put(name, new String(text.readAllBytes(), StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return files;
-    }
 
     static String manifest(String namespace) {
         var text = new StringBuilder("""
@@ -48,7 +31,7 @@ final class ShippedGuards {
         metadata: {name: %s, namespace: %s, labels: {%s: "%d"}}
         data:
         """.formatted(CONFIG_MAP, namespace, GuardReport.GUARDS, GuardReport.VERSION));
-        files().forEach((name, program) -> {
+        GuardScripts.files().forEach((name, program) -> {
             text.append("  ").append(name).append(": |\n");
             program.lines()
                     .forEach(line ->
@@ -60,11 +43,12 @@ final class ShippedGuards {
     static Facts.Guards facts(Cluster cluster, LocalCity city, DiscardPolicy discard) {
         List<Pod> pods = new PatroniObjects(cluster, city).members();
         boolean configured = PatroniStore.configuration(city.scope(), cluster::find)
-                .map(object -> object.getMetadata().getAnnotations().get("config"))
-                .filter(config -> GuardReport.configured(config.getBytes(StandardCharsets.UTF_8)))
-                .isPresent();
+                        .map(object -> object.getMetadata().getAnnotations().get("config"))
+                        .filter(config -> GuardReport.configured(config.getBytes(StandardCharsets.UTF_8)))
+                        .isPresent()
+                || AgentClient.haveAgents(pods);
         boolean outdated = cluster.find(ConfigMap.class, CONFIG_MAP)
-                .filter(installed -> !files().equals(installed.getData()))
+                .filter(installed -> !GuardScripts.files().equals(installed.getData()))
                 .isPresent();
         List<String> unproven = pods.stream()
                 .filter(pod -> !GuardReport.keepsCopy(pod.getMetadata().getAnnotations()))
@@ -72,6 +56,7 @@ final class ShippedGuards {
                 .toList();
         List<String> unmounted = pods.stream()
                 .filter(pod -> unproven.contains(pod.getMetadata().getName())
+                        && !AgentClient.hasAgent(pod)
                         && pod.getSpec().getVolumes().stream().noneMatch(ShippedGuards::hasThem))
                 .map(pod -> pod.getMetadata().getName())
                 .toList();

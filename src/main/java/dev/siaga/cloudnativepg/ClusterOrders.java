@@ -1,9 +1,9 @@
 package dev.siaga.cloudnativepg;
 
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentStatus;
+import dev.siaga.adapter.agent.DatabaseStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterChange;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
-import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
 import dev.siaga.city.Containers;
 import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateState;

@@ -1,14 +1,16 @@
 package dev.siaga.cloudnativepg;
 
-import dev.siaga.adapter.cloudnativepg.AgentClient;
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentClient;
+import dev.siaga.adapter.agent.AgentStatus;
+import dev.siaga.adapter.agent.DatabaseStatus;
 import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.adapter.cloudnativepg.ClusterRequirements;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
-import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
 import dev.siaga.city.CityNodes;
 import dev.siaga.engine.MemberProbes;
 import dev.siaga.engine.Polls;
+import dev.siaga.estate.AgentTracker;
+import dev.siaga.estate.AgentTracker.MemberPod;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.PerEstate;
@@ -93,6 +95,7 @@ public class ClusterPoller {
                                 .or(() -> unguarded(reports))
                                 .or(() -> disarmed(estate, reports)),
                         fault(estate, cluster.get(), known)));
+        trackAgents(estate, pods.get(), reports, members);
         estate.observed(new Observation.Observed(at, members, settings, Polls.recordPrimary(estate, members)));
         if (cluster.isPresent()
                 && written.filter(database -> usesNames(cluster.get(), database))
@@ -101,6 +104,26 @@ public class ClusterPoller {
         }
         Stalls.update(estate, cluster, reports);
         nodes.placement(estate.local(), pods.get(), members).ifPresent(estate.health()::placed);
+    }
+
+    private static void trackAgents(
+            EstateState estate, List<Pod> pods, List<InstanceReport> reports, List<Member> members) {
+        AgentTracker agents = estate.members().agents();
+        List<MemberPod> listed = pods.stream().map(Polls::memberPod).toList();
+        Timing timing = estate.estate().timing();
+        agents.polled(listed, members);
+        for (int i = 0; i < listed.size(); i++) {
+            MemberPod pod = listed.get(i);
+            InstanceReport report = reports.get(i);
+            report.status()
+                    .ifPresentOrElse(
+                            status -> agents.answered(pod, status.fence(), status.unguarded(), estate.permit(), timing),
+                            () -> agents.silent(
+                                    pod,
+                                    report.member() instanceof Member.Silent silent ? silent.why() : "its Pod is down",
+                                    estate.permit(),
+                                    timing));
+        }
     }
 
     /** Whether the last poll found reconciliation still switched off for a promotion. */
@@ -219,7 +242,9 @@ public class ClusterPoller {
     private static Optional<String> disarmed(EstateState estate, List<InstanceReport> reports) {
         return reports.stream()
                 .filter(_ -> !(estate.permit() instanceof Permit.Absent))
-                .filter(report -> report.status().filter(AgentStatus::disarmed).isPresent())
+                .filter(report -> report.status()
+                        .filter(status -> status.fence().disarmed())
+                        .isPresent())
                 .findFirst()
                 .map(report ->
                         "the fencing agent of %s hasn't found the admission policy in force yet, so it stops nothing: if this lasts, read the log of its container %s"
@@ -230,7 +255,7 @@ public class ClusterPoller {
             EstateState estate, ClusterState cluster, List<Pod> pods, Observation.Settings settings) {
         Timing timing = estate.estate().timing();
         Optional<Pod> unfenced =
-                pods.stream().filter(pod -> !Instances.hasAgent(pod)).findFirst();
+                pods.stream().filter(pod -> !AgentClient.hasAgent(pod)).findFirst();
         if (unfenced.isPresent()) {
             return Optional.of(
                     "%s runs no fencing agent, so nothing stops it: add the annotation cnpg.io/podPatch that kubectl siaga init prints, then run kubectl cnpg restart %s"

@@ -1,8 +1,8 @@
 package dev.siaga.cloudnativepg;
 
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentStatus;
+import dev.siaga.adapter.agent.DatabaseStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
-import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
 import dev.siaga.city.Containers;
 import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.fencing.Fence;

@@ -1,7 +1,7 @@
 package dev.siaga.cloudnativepg;
 
-import dev.siaga.adapter.cloudnativepg.AgentClient;
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentClient;
+import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.city.EstatePods;
 import dev.siaga.city.PodSelection;
@@ -35,11 +35,6 @@ public class Instances {
         return Map.of(ClusterState.LABEL, city.scope(), "cnpg.io/podRole", "instance");
     }
 
-    public static boolean hasAgent(Pod pod) {
-        return pod.getSpec().getInitContainers().stream()
-                .anyMatch(sidecar -> sidecar.getName().equals(AgentStatus.CONTAINER));
-    }
-
     /** In the order of their names; empty until they were listed once. */
     public Optional<List<Pod>> pods(LocalCity city) {
         return pods.of(new PodSelection(city.namespace(), selector(city)));
@@ -57,16 +52,7 @@ public class Instances {
 
     /** @throws IOException with the reason why this Pod's own agent hasn't answered */
     public AgentStatus status(Pod pod, boolean recheck) throws IOException {
-        String address = pod.getStatus().getPodIP();
-        if (!hasAgent(pod) || address == null || address.isBlank()) {
-            throw new IOException(
-                    hasAgent(pod) ? "the Pod has no address yet" : "the Pod has no container " + AgentStatus.CONTAINER);
-        }
-        AgentStatus status = agents.status(address, recheck);
-        if (!status.podUid().equals(pod.getMetadata().getUid())) {
-            throw new IOException("the agent of another Pod answers at its address");
-        }
-        return status;
+        return agents.status(pod, recheck);
     }
 
     /** The object goes only when the kubelet has ended the processes, so a Pod that is gone proves something. */

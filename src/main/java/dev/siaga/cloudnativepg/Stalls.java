@@ -1,7 +1,7 @@
 package dev.siaga.cloudnativepg;
 
+import dev.siaga.adapter.agent.DatabaseStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
-import dev.siaga.adapter.cloudnativepg.DatabaseStatus;
 import dev.siaga.engine.Polls;
 import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Member;

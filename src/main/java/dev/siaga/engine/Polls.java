@@ -1,5 +1,7 @@
 package dev.siaga.engine;
 
+import dev.siaga.adapter.agent.AgentClient;
+import dev.siaga.estate.AgentTracker.MemberPod;
 import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.eligibility.OlderData;
 import dev.siaga.rules.failover.model.EpochRecord;
@@ -10,6 +12,7 @@ import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.Longer;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -64,5 +67,9 @@ public final class Polls {
                         .flatMap(CityFindings::walFrom)
                         .map(Lsn::new)
                 : Optional.empty();
+    }
+
+    public static MemberPod memberPod(Pod pod) {
+        return new MemberPod(pod.getMetadata().getName(), pod.getMetadata().getUid(), AgentClient.hasAgent(pod));
     }
 }

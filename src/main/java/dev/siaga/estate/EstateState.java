@@ -4,6 +4,7 @@ import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WorkQueue;
+import dev.siaga.rules.failover.fencing.AgentFence;
 import dev.siaga.rules.failover.fencing.BrokenFence;
 import dev.siaga.rules.failover.fencing.FenceCheck;
 import dev.siaga.rules.failover.fencing.FreezeProtection;
@@ -17,6 +18,7 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Streams;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.report.HeartbeatFactory;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.City;
@@ -175,7 +177,28 @@ public final class EstateState implements EstateView {
 
     @Override
     public FreezeProtection freezeProtection() {
-        return members.freezeProtection(estate().timing());
+        AgentFence agents = agentFence();
+        boolean launched = local().cloudNativePg()
+                ? !(agents instanceof AgentFence.Unguarded)
+                : agents instanceof AgentFence.Guarded;
+        return launched && !estate().timing().watchdogRequired()
+                ? new FreezeProtection.Agent()
+                : members.freezeProtection(estate().timing());
+    }
+
+    @Override
+    public AgentFence agentFence() {
+        return members.agents().fence(permit(), estate().timing());
+    }
+
+    /** How long the other cities must wait after this city's lease has expired. */
+    public Duration fenceGrace() {
+        Timing timing = estate().timing();
+        return guarded() ? timing.guardedGrace(timing.lock(observation())) : timing.demotionGrace(observation());
+    }
+
+    private boolean guarded() {
+        return !(permit() instanceof Permit.Absent) && agentFence() instanceof AgentFence.Guarded;
     }
 
     /** From now on no thread touches the quorum or the permit of this estate. */
@@ -207,7 +230,7 @@ public final class EstateState implements EstateView {
         downtime.seen(poll, clock.now());
         members.seen(lastReign.lackingPrimary(poll, permit(), clock.now()));
         boolean logsIn = local().readsSettings();
-        replication.seen(poll, estate().cities().size(), estate().timing().fenceGrace(poll), logsIn);
+        replication.seen(poll, estate().cities().size(), estate().timing().demotionGrace(poll), logsIn);
     }
 
     public LastReign lastReign() {
@@ -307,11 +330,25 @@ public final class EstateState implements EstateView {
             return Optional.of("it is being cloned again: wait until it streams");
         }
         return local().bar(self)
-                .or(() -> local().cloudNativePg()
-                        ? health.engineFault()
-                        : health.unsound(observation().settings(), estate().timing()))
+                .or(() -> local().cloudNativePg() ? health.engineFault() : unsoundPatroni())
                 .or(health::locked)
                 .or(() -> permit() instanceof Permit.Absent ? Optional.empty() : guard.fault());
+    }
+
+    /** A Pod that has just started must not make its city unfit. But a primary city tells at once if nothing is known to stop it. */
+    private Optional<String> unsoundPatroni() {
+        boolean agents = switch (agentFence()) {
+            case AgentFence.Guarded _ -> true;
+            case AgentFence.Unverified _ ->
+                !(permit() instanceof Permit.Primary)
+                        || quorum.isNew()
+                        || observation()
+                                .settings()
+                                .flatMap(settings -> health.failsToStop(settings, estate().timing(), false))
+                                .isEmpty();
+            case AgentFence.Unguarded _ -> false;
+        };
+        return health.unsound(observation().settings(), estate().timing(), agents);
     }
 
     /**
@@ -328,8 +365,9 @@ public final class EstateState implements EstateView {
                 && seen.settings().isPresent()
                 && (seen.running(Member.Role.PRIMARY).isPresent() || seen.certainlyReadOnly());
         return seen.settings()
-                .flatMap(settings ->
-                        local().cloudNativePg() ? health.agentFault() : health.failsToStop(settings, estate().timing()))
+                .flatMap(settings -> local().cloudNativePg()
+                        ? health.agentFault()
+                        : health.failsToStop(settings, estate().timing(), guarded()))
                 .or(() -> ofGuard.filter(_ -> checked))
                 .or(() -> recorded.filter(_ -> !complete));
     }

@@ -3,6 +3,7 @@ package dev.siaga.estate;
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WorkQueue;
+import dev.siaga.rules.failover.fencing.AgentFence;
 import dev.siaga.rules.failover.fencing.FreezeProtection;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.model.Estate;
@@ -83,6 +84,8 @@ public interface EstateView {
 
     /** What ends this city's members when they freeze, without an operator. */
     FreezeProtection freezeProtection();
+
+    AgentFence agentFence();
 
     List<KeptCopy> keptCopies();
 

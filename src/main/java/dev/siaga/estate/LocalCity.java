@@ -1,6 +1,6 @@
 package dev.siaga.estate;
 
-import dev.siaga.adapter.cloudnativepg.AgentStatus;
+import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.rules.words.City;

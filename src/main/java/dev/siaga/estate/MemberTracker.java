@@ -21,6 +21,7 @@ public final class MemberTracker {
     private final ChangeSight changes;
     private final StartSight starts;
     private final Strangers strangers = new Strangers();
+    private final AgentTracker agents = new AgentTracker();
     private final AtomicLong begun = new AtomicLong();
     private final AtomicLong finished = new AtomicLong();
     private volatile Observation observation = new Observation.Missing("not polled yet");
@@ -132,7 +133,11 @@ public final class MemberTracker {
     }
 
     FreezeProtection freezeProtection(Timing timing) {
-        return FreezeProtection.of(liveness, timing.watchdogRequired(), timing.fenceGrace(observation()));
+        return FreezeProtection.of(liveness, timing.watchdogRequired(), timing.demotionGrace(observation()));
+    }
+
+    public AgentTracker agents() {
+        return agents;
     }
 
     public StartSight starts() {

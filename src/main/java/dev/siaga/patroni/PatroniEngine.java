@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 @Singleton
 @Identifier("patroni")
 public class PatroniEngine implements Engine {
+    public static final String POLLING_AGENTS = "polling the fencing agents";
+
     private final PatroniClient patroni;
     private final PatroniMembers members;
     private final PatroniAnnotations notes;
@@ -47,7 +49,8 @@ public class PatroniEngine implements Engine {
             Moves moves,
             WriteAccessCheck access,
             CommitSettingsPoll commits,
-            LogicalConsumers consumers) {
+            LogicalConsumers consumers,
+            AgentPoll agents) {
         this.patroni = patroni;
         this.members = members;
         this.notes = notes;
@@ -58,7 +61,8 @@ public class PatroniEngine implements Engine {
         this.checks = List.of(
                 new Check("asking whether Patroni takes changes", access::due, access::attempt),
                 new Check("reading the settings of commits", commits::due, commits::poll),
-                new Check("looking for logical consumers", consumers::due, consumers::poll));
+                new Check("looking for logical consumers", consumers::due, consumers::poll),
+                new Check(POLLING_AGENTS, agents::due, agents::poll));
     }
 
     @Override

@@ -141,6 +141,7 @@ public class PatroniPoller {
             return;
         }
 
+        estate.members().agents().polled(pods.stream().map(Polls::memberPod).toList(), seen);
         Observation.Observed observation =
                 new Observation.Observed(at, seen, settings, Polls.recordPrimary(estate, seen));
         estate.observed(observation);

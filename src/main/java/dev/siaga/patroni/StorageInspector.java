@@ -1,5 +1,6 @@
 package dev.siaga.patroni;
 
+import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.Retention;
@@ -74,7 +75,9 @@ public class StorageInspector {
     /** A guard either makes a copy from which rows can be read, or waits. A Pod has the annotation only after the guards have really run in it. */
     private Copy guarded(LocalCity city, List<Pod> pods) {
         Optional<byte[]> config = notes.configuration(city);
-        if (config.filter(GuardReport::configured).isEmpty()) {
+        // The agent's patch names the script in the Pod itself.
+        if (config.filter(known -> GuardReport.configured(known) || AgentClient.haveAgents(pods))
+                .isEmpty()) {
             return new Copy.Impossible(
                     "postgresql.bin_name.pg_rewind in Patroni's dynamic configuration isn't guard-rewind.sh. kubectl siaga doctor says how to install the guard scripts");
         }

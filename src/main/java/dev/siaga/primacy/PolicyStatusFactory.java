@@ -9,6 +9,7 @@ import dev.siaga.incident.mirror.IncidentsElsewhere;
 import dev.siaga.operator.Conditions;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.RuleResult;
+import dev.siaga.rules.failover.fencing.AgentFence;
 import dev.siaga.rules.failover.fencing.FreezeProtection;
 import dev.siaga.rules.failover.fencing.LivenessProbe;
 import dev.siaga.rules.failover.level.AlertLevel;
@@ -18,9 +19,11 @@ import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.PrimaryChange;
+import dev.siaga.rules.failover.model.PromotionProtection;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.report.PolicyPhase;
 import dev.siaga.rules.words.Counts;
 import dev.siaga.rules.words.SiagaLevel;
@@ -100,7 +103,7 @@ final class PolicyStatusFactory {
         Optional<ReplicationStatus> replication = ReplicationStatus.of(estate, s);
         IncidentsElsewhere elsewhere = IncidentsElsewhere.of(estate);
         Conditions known = conditions(policy, before);
-        List<Condition> conditions = conditions(known, s, readiness, estate.freezeProtection(), members);
+        List<Condition> conditions = conditions(known, s, readiness, estate, members);
         return new FailoverPolicyStatus(
                 policy.getMetadata().getGeneration(),
                 holder(s).orElse(null),
@@ -167,7 +170,7 @@ final class PolicyStatusFactory {
     }
 
     private static List<Condition> conditions(
-            Conditions conditions, Snapshot s, AlertLevel readiness, FreezeProtection cover, MembersFinding members) {
+            Conditions conditions, Snapshot s, AlertLevel readiness, EstateView estate, MembersFinding members) {
         boolean ready = readiness.level() == SiagaLevel.NORMAL || readiness.level() == SiagaLevel.SIAGA_3;
         return List.of(
                 conditions.of(
@@ -189,14 +192,17 @@ final class PolicyStatusFactory {
                         s.ineligibleReason()
                                 .orElse(
                                         guarded(s)
-                                                ? "fencing works: a primary in this city stops when its permit expires"
+                                                ? fencingWorks(estate.agentFence(), s)
                                                 : "this city has no permit yet: it gets one when Siaga adopts the estate")),
-                freezeCovered(conditions, cover, s.estate().engine()),
+                freezeCovered(conditions, estate.freezeProtection(), s.estate().engine()),
                 PromotionCondition.of(
                         conditions,
-                        s.estate()
-                                .engine()
-                                .promotionProtection(s.observation(), s.estate().timing())),
+                        estate.agentFence() instanceof AgentFence.Guarded
+                                ? new PromotionProtection.Agent()
+                                : s.estate()
+                                        .engine()
+                                        .promotionProtection(
+                                                s.observation(), s.estate().timing())),
                 RpoCondition.of(conditions, s.estate()),
                 writesOpen(
                         conditions,
@@ -204,6 +210,18 @@ final class PolicyStatusFactory {
                                 .settings()
                                 .map(Observation.Settings::writes)
                                 .orElse(Observation.Writes.OPEN)));
+    }
+
+    private static String fencingWorks(AgentFence agents, Snapshot s) {
+        Timing timing = s.estate().timing();
+        String slower = "fencing works: a primary in this city stops at most %d s after its permit has expired; "
+                .formatted(timing.demotionGrace(s.observation()).toSeconds());
+        return switch (agents) {
+            case AgentFence.Guarded _ ->
+                "fencing works: the agents stop a primary in this city when its permit expires";
+            case AgentFence.Unverified(String why) -> slower + why;
+            case AgentFence.Unguarded(String why) -> slower + why;
+        };
     }
 
     private static Condition quorumReachable(Conditions conditions, Quorum quorum) {
@@ -240,6 +258,13 @@ final class PolicyStatusFactory {
         return switch (cover) {
             case FreezeProtection.Watchdog ignored ->
                 conditions.of(FREEZE_COVERED, true, "Watchdog", "a required watchdog resets what freezes");
+            case FreezeProtection.Agent _ ->
+                conditions.of(
+                        FREEZE_COVERED,
+                        true,
+                        "Guarded",
+                        "the launcher stops PostgreSQL when the permit expires, also if the agent or %s is frozen"
+                                .formatted(engine.name()));
             case FreezeProtection.Kubelet(Duration within) ->
                 conditions.of(
                         FREEZE_COVERED,

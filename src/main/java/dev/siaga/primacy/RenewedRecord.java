@@ -42,7 +42,7 @@ final class RenewedRecord {
                             last.timeline(),
                             last.position(),
                             last.floor(),
-                            timing.fenceGrace(seen),
+                            estate.fenceGrace(),
                             timing.lease(),
                             last.timelines())
                     .with(withoutPrimary(
@@ -61,7 +61,7 @@ final class RenewedRecord {
                                 .map(_ -> acknowledged(estate, record))
                                 .filter(most -> most.compareTo(floor) < 0)
                                 .orElse(floor),
-                        timing.fenceGrace(seen),
+                        estate.fenceGrace(),
                         timing.lease(),
                         lineage(estate, record, primary.get()))
                 .received(record.syncStandbys().heard())

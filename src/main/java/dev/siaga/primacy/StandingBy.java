@@ -173,7 +173,7 @@ public class StandingBy {
     }
 
     private static Duration grace(EstateState estate) {
-        return estate.estate().timing().fenceGrace(estate.observation());
+        return estate.estate().timing().demotionGrace(estate.observation());
     }
 
     /** How long this decision's act waits when all is well: only a city that was primary in an earlier epoch has to be {@link #settled}. */

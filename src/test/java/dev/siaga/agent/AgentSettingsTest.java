@@ -30,14 +30,28 @@ class AgentSettingsTest {
         AgentSettings settings = AgentSettings.of(List.of("--retry-timeout=7s"), POD);
 
         assertEquals(URI.create("https://[fd00::1]:443"), settings.apiServer());
-        assertEquals(Duration.ofSeconds(7), settings.retryTimeout());
-        assertEquals(Duration.ofSeconds(5), AgentSettings.of(List.of(), POD).retryTimeout());
+        assertEquals(Duration.ofSeconds(7), retryTimeout(settings));
+        assertEquals(Duration.ofSeconds(5), retryTimeout(AgentSettings.of(List.of(), POD)));
+    }
+
+    private static Duration retryTimeout(AgentSettings settings) {
+        return ((AgentSettings.CloudNativePg) settings.engine()).retryTimeout();
+    }
+
+    @Test
+    void it_reads_where_patroni_keeps_its_lock() {
+        assertEquals(
+                new AgentSettings.Patroni(false, "version"),
+                AgentSettings.of(List.of("--patroni-lock=configmaps", "--scope-label=version"), POD)
+                        .engine());
     }
 
     @ParameterizedTest
     @CsvSource({
         "--retry-timeout=2s, must be at least 3s",
         "--retry-timeout=soon, --retry-timeout",
+        "--patroni-lock=leases, endpoints or configmaps",
+        "--scope-label=version, needs --patroni-lock",
         "--fast, it takes only --retry-timeout"
     })
     void a_bad_argument_is_named(String argument, String message) {

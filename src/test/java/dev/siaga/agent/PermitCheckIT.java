@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The agent's requests, at a real API server with the shipped admission policy. */
 class PermitCheckIT {
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration PERMIT = Duration.ofHours(1);
+
     private static final String BINDING = """
         apiVersion: admissionregistration.k8s.io/v1
         kind: ValidatingAdmissionPolicyBinding
@@ -35,6 +37,18 @@ class PermitCheckIT {
           matchResources:
             resourceRules: [{apiGroups: [coordination.k8s.io], apiVersions: ["*"], operations: [UPDATE], resources: [leases], resourceNames: [db]}]
         """;
+    private static final String PATRONI_BINDING = """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicyBinding
+            metadata: {name: patroni}
+            spec:
+              policyName: siaga-primacy
+              validationActions: [Deny]
+              paramRef: {name: permit, namespace: orders, parameterNotFoundAction: Deny}
+              matchResources:
+                objectSelector: {matchLabels: {cluster-name: db}}
+            """;
+
     private static final String LEASE =
             "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: db, namespace: orders}}";
 
@@ -47,37 +61,66 @@ class PermitCheckIT {
     private PermitCheck check;
 
     @Test
-    void only_an_agent_whose_cluster_is_managed_stops_a_primary_without_an_answer_also_after_its_restart()
-            throws IOException {
+    void the_deadline_follows_the_permit_of_a_managed_database_and_outlives_the_agent() throws Exception {
         try (SingleCity city = SingleCity.start(Files.createDirectory(folder.resolve("city")))) {
             client = city.client();
             prepare();
-            restart();
-            assertTrue(stopsWithoutAnswer(), "it has never had an answer");
-
-            askUntil("to disarm itself", () -> !stopsWithoutAnswer());
-            client.leases().inNamespace("orders").withName("db").delete();
-            restart();
-            assertTrue(check.ask().isPresent());
-            assertFalse(stopsWithoutAnswer(), "it isn't managed, and has lost the Lease");
-
-            create(LEASE);
-            HasMetadata binding = create(BINDING);
-            askUntil("to arm itself", () -> stopsWithoutAnswer() && holdsIn(Duration.ZERO));
-            city.killApi();
-            restart();
-            assertTrue(check.ask().isPresent());
-            Patience.until(
-                    "the deadline to pass without an API server",
-                    RETRY_TIMEOUT.multipliedBy(2),
-                    () -> check.ask().isPresent() && !holdsIn(Duration.ZERO));
-
-            city.startApi();
-            askUntil("to have its permission again", () -> holdsIn(Duration.ZERO));
-            assertTrue(stopsWithoutAnswer());
-            client.resource(binding).delete();
-            askUntil("to disarm itself again", () -> !stopsWithoutAnswer());
+            withCloudNativePg(city);
+            withPatroni(true);
+            withPatroni(false);
         }
+    }
+
+    private void withPatroni(boolean endpoints) throws IOException {
+        use(new AgentSettings.Patroni(endpoints, "cluster-name"));
+        permit("primary", PERMIT);
+        askUntil("to disarm itself while Patroni has no lock yet", () -> holdsIn(PERMIT));
+        HasMetadata binding = create(PATRONI_BINDING);
+        askUntil("to arm itself", () -> !holdsIn(PERMIT) && holdsIn(PERMIT.dividedBy(2)));
+
+        create("{apiVersion: v1, kind: %s, metadata: {name: %s, namespace: orders, labels: {cluster-name: db}}}"
+                .formatted(endpoints ? "Endpoints" : "ConfigMap", endpoints ? "db" : "db-leader"));
+        permit("standby", PERMIT);
+        askUntil("to refuse a primary in a standby city", () -> !holdsIn(Duration.ZERO));
+        permit("primary", PERMIT);
+        askUntil("to have its permission again", () -> holdsIn(Duration.ZERO));
+        permit("ended", PERMIT);
+        askUntil("to follow a permit that was closed", () -> !holdsIn(Duration.ZERO));
+
+        client.resource(binding).delete();
+        askUntil("to disarm itself again", () -> holdsIn(PERMIT));
+    }
+
+    private void withCloudNativePg(SingleCity city) throws IOException, InterruptedException {
+        use(new AgentSettings.CloudNativePg(RETRY_TIMEOUT, folder, folder));
+        assertTrue(stopsWithoutAnswer(), "it has never had an answer");
+
+        askUntil("to disarm itself", () -> !stopsWithoutAnswer());
+        client.leases().inNamespace("orders").withName("db").delete();
+        restart();
+        assertTrue(check.ask().isPresent());
+        assertFalse(stopsWithoutAnswer(), "it isn't managed, and has lost the Lease");
+
+        create(LEASE);
+        HasMetadata binding = create(BINDING);
+        askUntil("to arm itself", () -> stopsWithoutAnswer() && holdsIn(Duration.ZERO));
+        city.killApi();
+        restart();
+        assertTrue(check.ask().isPresent());
+        Patience.until(
+                "the deadline to pass without an API server",
+                RETRY_TIMEOUT.multipliedBy(2),
+                () -> check.ask().isPresent() && !holdsIn(Duration.ZERO));
+
+        city.startApi();
+        askUntil("to have its permission again", () -> holdsIn(Duration.ZERO));
+        assertTrue(stopsWithoutAnswer());
+
+        use(new AgentSettings.CloudNativePg(PERMIT.multipliedBy(2), folder, folder));
+        askUntil("to end a longer timeout with the permit", () -> holdsIn(PERMIT.dividedBy(2)) && !holdsIn(PERMIT));
+
+        client.resource(binding).delete();
+        askUntil("to disarm itself again", () -> holdsIn(PERMIT));
     }
 
     private boolean stopsWithoutAnswer() {
@@ -86,14 +129,14 @@ class PermitCheckIT {
 
     private boolean holdsIn(Duration time) {
         try {
-            return deadline.holdsAt(Deadline.now().plus(time));
+            return deadline.remaining().map(left -> left.compareTo(time) > 0).orElse(true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private void restart() throws IOException {
-        deadline = new Deadline(settings.state());
+        deadline = new Deadline(settings.volume());
         check = new PermitCheck(settings, deadline);
     }
 
@@ -107,14 +150,15 @@ class PermitCheckIT {
         create("{apiVersion: v1, kind: ServiceAccount, metadata: {name: db, namespace: orders}}");
         create("""
         {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: db, namespace: orders},
-         rules: [{apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [db], verbs: [get, update]}]}""");
+         rules: [{apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [db], verbs: [get, update]},
+                         {apiGroups: [""], resources: [endpoints, configmaps], verbs: [create, patch]}]}""");
         create("""
         {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: db, namespace: orders},
          roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: db}, subjects: [{kind: ServiceAccount, name: db}]}""");
         create(LEASE);
-        create("""
-        {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: permit, namespace: orders, annotations: {siaga.dev/role: primary}},
-         spec: {renewTime: "%s", leaseDurationSeconds: 3600}}""".formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS).plusNanos(1000)));
+        permit("primary", PERMIT);
+        client.resourceList(Files.readString(Path.of("config/admission/primacy.yaml")))
+                .create();
         create(Files.readString(Path.of("config/components/cloudnativepg/admission.yaml")));
 
         Path account = Files.createDirectory(folder.resolve("account"));
@@ -133,16 +177,26 @@ class PermitCheckIT {
                         .tokenRequest()
                         .getStatus()
                         .getToken());
+    }
+
+    private void use(AgentSettings.Engine engine) throws IOException {
         settings = new AgentSettings(
                 "db",
                 "db-1",
                 "uid",
-                RETRY_TIMEOUT,
-                URI.create(config.getMasterUrl()),
-                account,
-                folder,
-                folder,
-                Files.createDirectory(folder.resolve("state")));
+                engine,
+                URI.create(client.getConfiguration().getMasterUrl()),
+                folder.resolve("account"),
+                Files.createTempDirectory(folder, "state"));
+        restart();
+    }
+
+    private void permit(String role, Duration length) {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusNanos(1000);
+        client.resource("""
+                ---
+                {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: permit, namespace: orders, annotations: {siaga.dev/role: %s, siaga.dev/member: db-1}},
+                 spec: {renewTime: "%s", leaseDurationSeconds: %d}}""".formatted(role, now, length.toSeconds())).serverSideApply();
     }
 
     private HasMetadata create(String yaml) {

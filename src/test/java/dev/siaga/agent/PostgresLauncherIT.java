@@ -37,7 +37,7 @@ class PostgresLauncherIT {
     @BeforeEach
     void initialize(@TempDir Path folder) throws IOException {
         server = new LaunchedPostgres(folder);
-        deadline = new Deadline(server.fence);
+        deadline = new Deadline(server.launcher.state());
     }
 
     @AfterEach
@@ -51,8 +51,8 @@ class PostgresLauncherIT {
         assertEquals(1, ended(server.begin("postgres")));
         assertTrue(server.log().contains("this instance may not be primary"), server::log);
 
-        Files.writeString(server.fence.resolve("deadline"), "another-boot unlimited\n");
-        assertFalse(deadline.holdsAt(Deadline.now()));
+        Files.writeString(server.launcher.state().resolve("deadline"), "another-boot unlimited\n");
+        assertFalse(deadline.holds());
         assertEquals(1, ended(server.begin("postgres")));
     }
 
@@ -92,7 +92,7 @@ class PostgresLauncherIT {
         Process postmaster = server.start();
         try (Connection session = server.connect()) {
             CompletableFuture<Duration> lastCommit = writeUntilRefused(session);
-            (watcher ? server.child("bash") : postmaster.toHandle()).destroyForcibly();
+            (watcher ? server.child("siaga fence") : postmaster.toHandle()).destroyForcibly();
             Duration killed = Deadline.now();
 
             assertTrue(lastCommit
@@ -107,16 +107,15 @@ class PostgresLauncherIT {
     @Test
     void a_standby_needs_no_deadline_but_its_promotion_does() throws Exception {
         Process postmaster = server.startAsStandby();
+        assertFalse(server.launcher.wantsDeadline());
         assertEquals(1, promote());
-        assertEquals(Optional.of(new Watched(false, false)), server.launcher.watched(postmaster.pid()));
+        assertTrue(server.launcher.wantsDeadline());
+        assertEquals(Optional.of(new Watched(postmaster.pid(), false, false)), server.launcher.watched());
 
         deadline.set(Deadline.now().plus(SOON));
         assertEquals(0, promote());
         await().atMost(SOON)
-                .until(() -> server.launcher
-                        .watched(postmaster.pid())
-                        .filter(Watched::primary)
-                        .isPresent());
+                .until(() -> server.launcher.watched().filter(Watched::primary).isPresent());
 
         deadline.expire();
         ended(postmaster);
@@ -128,7 +127,7 @@ class PostgresLauncherIT {
         server.run("kill", "-STOP", Long.toString(server.child("startup").pid()));
         deadline.set(Deadline.now().plus(SOON));
         assertEquals(0, server.run("pg_ctl", "-D", server.data.toString(), "-W", "promote"));
-        assertEquals(Optional.of(new Watched(false, true)), server.launcher.watched(postmaster.pid()));
+        assertEquals(Optional.of(new Watched(postmaster.pid(), false, true)), server.launcher.watched());
 
         deadline.expire();
         ended(postmaster);
@@ -163,14 +162,13 @@ class PostgresLauncherIT {
     @Test
     void the_agent_sees_a_postmaster_that_no_watcher_would_stop() throws Exception {
         deadline.lift();
-        Process first = server.start();
-        server.run("kill", "-STOP", Long.toString(server.child("bash").pid()));
-        await().atMost(SOON).until(() -> server.launcher.watched(first.pid()).isEmpty());
+        server.start();
+        server.run("kill", "-STOP", Long.toString(server.child("siaga fence").pid()));
+        await().atMost(SOON).until(() -> server.launcher.watched().isEmpty());
         server.close();
 
-        assertEquals(
-                Optional.empty(),
-                server.launcher.watched(server.startWithoutLauncher().pid()));
+        server.startWithoutLauncher();
+        assertEquals(Optional.empty(), server.launcher.watched());
     }
 
     private int promote() throws IOException {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.siaga.adapter.cloudnativepg.AgentSidecar;
+import dev.siaga.adapter.agent.AgentSidecar;
 import dev.siaga.rules.failover.model.Estate;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.LinkedHashMap;

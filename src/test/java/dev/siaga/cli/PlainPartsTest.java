@@ -202,7 +202,7 @@ class PlainPartsTest {
 
     @Test
     void the_fast_profile_gives_up_a_dead_database_after_more_than_half_its_fence_grace() {
-        Duration grace = Given.TIMING.fenceGrace(FastProfile.PATRONI);
+        Duration grace = Given.TIMING.demotionGrace(FastProfile.PATRONI);
 
         assertTrue(fast(Maker.NONE).contains("\n  databaseDownAfter: 6s # "));
         assertTrue(FastProfile.DATABASE_DOWN_AFTER.multipliedBy(2).compareTo(grace) > 0, grace::toString);

@@ -26,7 +26,7 @@ class CloudNativePgMappingTest {
                 Duration.ofSeconds(8),
                 mapped.estate()
                         .timing()
-                        .fenceGrace(
+                        .demotionGrace(
                                 new Observation.Observed(Instant.EPOCH, List.of(), Optional.empty(), Duration.ZERO)),
                 "5 s of timeout, 1 s for admission, 2 s to stop");
     }

@@ -26,7 +26,7 @@ class AdmissionManifestTest {
         byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
 
         assertEquals(
-                "b3bbecfe59d017e6 of revision 7",
+                "5ebd5b2b6d3213b7 of revision 8",
                 HexFormat.of().formatHex(digest, 0, 8) + " of revision " + AdmissionManifest.revision(PRIMACY));
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.Command;
 import dev.siaga.lab.Tools;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,14 +43,15 @@ class LogEndIT {
     }
 
     @Test
-    void patroni_starts_as_ever_with_a_closed_database_and_with_none() {
+    void patroni_starts_as_ever_with_a_running_database_a_closed_one_and_none() {
         List<String> lines = run("""
+                start "$home/data"
                 $as "$bin/pg_ctl" -D "$home/data" -w stop >/dev/null
                 start "$home/data"
                 start "$home/nothing"
                 """);
 
-        assertEquals(List.of("tags: {nofailover: true}", "tags: {nofailover: true}"), lines);
+        assertEquals(Collections.nCopies(3, "tags: {nofailover: true}"), lines);
     }
 
     private static List<String> run(String then) {

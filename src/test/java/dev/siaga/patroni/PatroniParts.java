@@ -4,6 +4,7 @@ import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Engines;
 import dev.siaga.quorum.Moves;
+import java.util.concurrent.Executor;
 
 /** Patroni as an engine, made of the parts that a test needs. Each part that it doesn't give is null. */
 public final class PatroniParts {
@@ -15,6 +16,7 @@ public final class PatroniParts {
     public Recloning recloning;
     public StorageInspector inspector;
     public Moves moves;
+    public AgentPoll agents = new AgentPoll(null, (AgentPoll.Question) null, (Executor) null);
 
     public static Engines with(PatroniMembers members) {
         var parts = new PatroniParts();
@@ -46,6 +48,7 @@ public final class PatroniParts {
                 moves,
                 new WriteAccessCheck(null, null, members, resources),
                 new CommitSettingsPoll(null, null),
-                consumers);
+                consumers,
+                agents);
     }
 }

@@ -47,7 +47,8 @@ class DecisionEventsTest {
     @Test
     void a_returning_city_waits_out_the_grace_without_a_warning() {
         estate.permitSeen(new Permit.Primary(4, Instant.EPOCH));
-        long grace = estate.estate().timing().fenceGrace(estate.observation()).toSeconds();
+        long grace =
+                estate.estate().timing().demotionGrace(estate.observation()).toSeconds();
 
         heldUpAt(0, grace + 14);
         assertEquals(List.of("Normal stands by"), written);

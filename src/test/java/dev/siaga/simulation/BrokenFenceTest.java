@@ -31,7 +31,7 @@ class BrokenFenceTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"PATRONI", "CLOUDNATIVEPG"})
     void a_timeout_alone_gives_two_primaries(SimEngine engine) {
         SimEstate estate = Histories.first(Estate.Commits.ALONE, engine, Mutant.BROKEN_FENCE_TRUSTED, _ -> true);
         cutOffWithoutFence(estate);

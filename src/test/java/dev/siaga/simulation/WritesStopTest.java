@@ -52,7 +52,7 @@ class WritesStopTest {
     private static void assertBeyondTheFence(double most, double stopped) {
         var timing = estate(1).scenario.timing();
         double certain = timing.lease()
-                        .plus(timing.fenceGrace(new Observation.Missing("")))
+                        .plus(timing.demotionGrace(new Observation.Missing("")))
                         .toMillis()
                 / 1000.0;
 

@@ -163,9 +163,12 @@ def supervise(command):
             pass
         os._exit(0)
 
+    # Spilo passes on only a few variables, so that Patroni's scripts can't leak a password.
+    kept = ("KUBERNETES_SERVICE_", "KUBERNETES_PORT", "POD_IP", "POD_NAMESPACE", "HOSTNAME", "PATH", "HOME", "LC_ALL")
+    environment = {name: value for name, value in os.environ.items() if name.startswith(kept)}
     signal.signal(signal.SIGTERM, stop)
     while True:
-        patroni = subprocess.Popen(command)
+        patroni = subprocess.Popen(command, env=environment)
         while os.wait()[0] != patroni.pid:
             pass  # the first process of a container also reaps orphans
         time.sleep(30)

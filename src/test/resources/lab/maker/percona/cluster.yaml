@@ -49,12 +49,12 @@ spec:
     type: LoadBalancer
     annotations: {metallb.io/loadBalancerIPs: 10.{{number}}.254.11}
     loadBalancerSourceRanges: [10.0.0.0/8]
-  patroni: # the FailoverPolicy says the same
-    leaderLeaseDurationSeconds: 20
-    syncPeriodSeconds: 2
+  patroni: # with the agents these are Patroni's defaults
+    leaderLeaseDurationSeconds: {{ttl}}
+    syncPeriodSeconds: {{loopWait}}
     createReplicaMethods: [basebackup]
     dynamicConfiguration:
-      retry_timeout: 3
+      retry_timeout: {{retryTimeout}}
       postgresql:
         use_slots: true
         parameters: {max_connections: 50, max_slot_wal_keep_size: 512MB, max_wal_size: 256MB, wal_keep_size: 128MB, shared_buffers: 16MB}

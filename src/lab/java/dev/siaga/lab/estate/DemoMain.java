@@ -8,31 +8,35 @@ import dev.siaga.lab.Layout;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.maker.Maker;
+import dev.siaga.operator.DurationText;
 import dev.siaga.rules.words.Longer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
 /**
  * {@code make demo}: Jakarta loses power under load, another city takes over, Jakarta comes back and follows it. Told as it happens, then
- * judged. Arguments: the run folder; {@code keep} to leave the cities running afterwards; 2 or 3 for the number of cities; the name of a {@link Maker} whose databases it shall be.
+ * judged. Arguments: the run folder; {@code keep} to leave the cities running afterwards; 2 or 3 for the number of cities; {@code standard} for that profile instead of the fast one; the name of a {@link Maker} whose databases it shall be.
  */
 public final class DemoMain {
     private static final String KEEP = "keep";
+    static final String STANDARD = "standard";
     static final String UNPLANNED_OUTAGE = "no writes, apart from the failover, s";
 
     private static final Duration RPO = Duration.ofSeconds(10);
     /** The policy's RTO is what is promised; the aim is what the timing adds up to on an idle machine. */
     private static final double RTO_SECONDS = 60;
 
-    private static final double AIM_SECONDS = 29;
-    private static final long MEMORY_MEBIBYTES = 6 * 1024;
+    private static final double AIM_SECONDS = 9;
 
-    /** Percona's operator adds a pgBackRest repository to each city. CloudNativePG has a JVM for the agent in each instance. */
-    private static final long MEMORY_MEBIBYTES_WITH_SIDECARS = 8 * 1024;
+    /** Each member has a JVM for its agent, and Percona's operator adds a pgBackRest repository to each city. */
+    private static final long MEMORY_MEBIBYTES = 8 * 1024;
 
     /** CloudNativePG restarts each new primary once. */
     private static final Duration RESTART = Duration.ofSeconds(10);
@@ -49,6 +53,8 @@ public final class DemoMain {
     private final List<City> clients;
 
     private long memory;
+    private Duration lease = Duration.ZERO;
+    private Duration fenceGrace = Duration.ZERO;
 
     private DemoMain(RunningEstate running, Progress progress) {
         this.running = running;
@@ -70,14 +76,15 @@ public final class DemoMain {
         var progress = Progress.printing();
         var words = List.of(args).subList(1, args.length);
         var maker = words.stream()
-                .filter(word -> !Set.of(KEEP, "2", "3").contains(word))
+                .filter(word -> !Set.of(KEEP, STANDARD, "fast", "2", "3").contains(word))
                 .findFirst()
                 .map(Maker::named)
-                .orElse(Maker.MANIFESTS);
+                .orElse(Maker.MANIFESTS)
+                .withAgents();
         try (var running = RunningEstate.startWithProbesFirst(Path.of(args[0]), layout(words), maker, progress)) {
             Verdict verdict;
             try (var _ = new Narrator(running, progress)) {
-                verdict = new DemoMain(running, progress).powerCut();
+                verdict = new DemoMain(running, progress).powerCut(!words.contains(STANDARD));
             }
             if (words.contains(KEEP)) {
                 keep(running);
@@ -93,7 +100,23 @@ public final class DemoMain {
                 .withDefaultPolicy();
     }
 
-    private Verdict powerCut() throws Exception {
+    /** Only for the failover: while whole cities start on one machine, a short permit would expire by itself. */
+    private void usePolicyOfInit() throws IOException {
+        boolean profiles = !running.estate().maker().name().equals("cloudnativepg");
+        var spec = profiles ? InitPolicy.apply(running.lab()) : InitPolicy.apply(running.lab(), List.of());
+        lease = DurationText.parse("lease", spec.at("/lease/duration").asText());
+        progress.say(
+                "the policy is now what kubectl siaga init writes, with a lease of %d s".formatted(lease.toSeconds()));
+    }
+
+    private Verdict powerCut(boolean fast) throws Exception {
+        var standard = new HashMap<>(running.policies().specs());
+        lease = running.policies().record(lost).orElseThrow().lease();
+        if (fast) {
+            usePolicyOfInit();
+        }
+        new FenceWatch(running).awaitGuarded(lost, lease);
+        fenceGrace = running.policies().record(lost).orElseThrow().fenceGrace();
         var old = running.estate().awaitPrimary();
         memory = Footprint.mebibytes();
         var oldData = Divergence.dataFolder(running, old);
@@ -106,9 +129,12 @@ public final class DemoMain {
         var primary = running.estate().primary().orElseThrow();
         var diverged = Divergence.bytes(oldData, primary);
 
+        standard.remove(lost);
+        running.policies().restore(standard);
         progress.say("POWER RETURNS in " + lost + ": it must follow " + primary.city() + " now");
         var returned = Instant.now();
         running.lab().restore(lost.name());
+        running.policies().restore(Map.of(lost, standard.get(primary.city())));
         var settled = running.settle();
         progress.say(lost + " is back: " + running.estate().roles());
         return judge(fault, recovered, diverged, settled, Duration.between(returned, Instant.now()));
@@ -151,12 +177,9 @@ public final class DemoMain {
         var dual = running.judges().probe().dualWriterMillis();
         var first = seconds(recovered.getFirst());
         var maker = running.estate().maker();
-        long allowed = Set.of("percona", "cloudnativepg").contains(maker.name())
-                ? MEMORY_MEBIBYTES_WITH_SIDECARS
-                : MEMORY_MEBIBYTES;
         boolean restarts = maker.restartsNewPrimary();
         var verdict = new Verdict("power-cut");
-        if (maker != Maker.MANIFESTS) {
+        if (!maker.name().equals(Maker.MANIFESTS.name())) {
             verdict.tell("who made the databases", "maker", maker.name());
         }
         verdict.tell(
@@ -169,6 +192,11 @@ public final class DemoMain {
                         "postgres",
                         Superuser.ask(running.estate().awaitPrimary(), "SHOW server_version")
                                 .replaceFirst(" .*", ""));
+        verdict.tell(
+                        "what stops the old primary",
+                        "fence",
+                        fenceGrace.equals(FenceWatch.STOP_MARGIN) ? "agent" : "timeouts")
+                .tell("lease, s", "lease_s", lease.toSeconds());
         verdict.expect(
                         "power cut to first accepted write, s",
                         "first_write_s",
@@ -205,7 +233,12 @@ public final class DemoMain {
                         seconds(rejoin),
                         "it streams",
                         running.estate().isStreaming(primary))
-                .expect("memory of all cities, MiB", "memory_mib", memory, "at most " + allowed, memory <= allowed)
+                .expect(
+                        "memory of all cities, MiB",
+                        "memory_mib",
+                        memory,
+                        "at most " + MEMORY_MEBIBYTES,
+                        memory <= MEMORY_MEBIBYTES)
                 .expect("primary", "primary", primary, "not " + lost, !primary.equals(lost));
         running.lab()
                 .everyCity()

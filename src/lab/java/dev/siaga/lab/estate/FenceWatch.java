@@ -9,6 +9,9 @@ import java.time.Duration;
 
 /** What the cities say of their own fences, in conditions and Events, and how often their kubelets have restarted members. */
 record FenceWatch(RunningEstate running) {
+    /** The default of {@code fence.stopMargin}. */
+    static final Duration STOP_MARGIN = Duration.ofSeconds(2);
+
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Waits until a city says that it can't be relied on, with this remedy in the message. */
@@ -33,6 +36,19 @@ record FenceWatch(RunningEstate running) {
                                 .record(city)
                                 .filter(EpochRecord::fenceWorks)
                                 .isPresent());
+    }
+
+    /** Waits until the quorum's record has this lease, and a fence grace that only the agents allow. */
+    void awaitGuarded(City primary, Duration lease) {
+        running.until(
+                primary + " to record that its agents guard it",
+                PATIENCE,
+                () -> running.policies()
+                        .record(primary)
+                        .filter(record -> record.fenceWorks()
+                                && record.lease().equals(lease)
+                                && record.fenceGrace().equals(STOP_MARGIN))
+                        .isPresent());
     }
 
     /** Waits until one city has heard from another that it can't be relied on. */

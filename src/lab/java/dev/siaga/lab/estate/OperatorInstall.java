@@ -138,8 +138,7 @@ public final class OperatorInstall {
 
     private static String optionalFields(Layout layout, Maker maker) {
         boolean cloudNativePg = maker.name().equals("cloudnativepg");
-        // The Pods of other operators of Patroni have no guards, so Siaga would ask before each rewind.
-        var discard = maker == Maker.MANIFESTS || cloudNativePg ? "" : "  discard: Delete\n";
+        var discard = maker.hasGuards() ? "" : "  discard: Delete\n";
         var timing = layout.defaultPolicy() && !cloudNativePg ? "" : "  " + maker.timing() + "\n";
         return discard + timing + (layout.defaultPolicy() ? "" : SHORT_TIMEOUTS.filled(Map.of()));
     }

@@ -1,6 +1,6 @@
 package dev.siaga.lab.maker;
 
-import dev.siaga.adapter.cloudnativepg.AgentSidecar;
+import dev.siaga.adapter.agent.AgentSidecar;
 import dev.siaga.lab.CertificateAuthority;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Credentials;
@@ -128,5 +128,10 @@ public final class CloudNativePg implements Maker {
     @Override
     public boolean restartsNewPrimary() {
         return true;
+    }
+
+    @Override
+    public Maker withAgents() {
+        return this;
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A StatefulSet and its Services, written by hand. One city keeps Patroni's lock in a ConfigMap, the others in Endpoints. */
-final class OwnManifests implements Maker {
+record OwnManifests(boolean agents) implements Maker {
     private static final Template CITY = Template.read("src/test/resources/lab/estate/city.yaml");
 
     @Override
@@ -44,6 +44,13 @@ final class OwnManifests implements Maker {
                         city.equals(first) ? "" : Maker.streamIp(first),
                         "endpoints",
                         Boolean.toString(!lockedByConfigMap),
+                        "agent",
+                        agents
+                                ? Agents.patch(!lockedByConfigMap, "cluster-name")
+                                        .ofStatefulSet("patroni")
+                                        .path("spec")
+                                        .toString()
+                                : "{}",
                         "base",
                         lockedByConfigMap ? "locked-by-configmap" : "base")));
     }
@@ -67,5 +74,10 @@ final class OwnManifests implements Maker {
     @Override
     public boolean tellsLogEnd() {
         return true;
+    }
+
+    @Override
+    public Maker withAgents() {
+        return new OwnManifests(true);
     }
 }

@@ -22,7 +22,12 @@ final class Percona implements Maker {
     private static final Template OPERATOR = Template.read(MANIFESTS + "operator.yaml");
     private static final Duration TO_CREATE = Duration.ofSeconds(90);
 
+    private final boolean agents;
     private final Credentials root = new CertificateAuthority("orders-db").credentials();
+
+    Percona(boolean agents) {
+        this.agents = agents;
+    }
 
     @Override
     public String name() {
@@ -39,6 +44,12 @@ final class Percona implements Maker {
         var first = all.getFirst();
         var standby = "\n  standby: {enabled: true, host: %s, port: 5432}".formatted(Maker.streamIp(first));
         var cluster = CLUSTER.filled(Map.of(
+                "ttl",
+                agents ? "30" : "20",
+                "loopWait",
+                agents ? "10" : "2",
+                "retryTimeout",
+                agents ? "10" : "3",
                 "city",
                 city.name(),
                 "number",
@@ -63,7 +74,14 @@ final class Percona implements Maker {
             return List.of(
                     Tools.repository().resolve("src/test/resources/lab/estate/base/namespace.yaml"),
                     operator,
-                    Files.writeString(folder.resolve("cluster.yaml"), cluster));
+                    Files.writeString(
+                            folder.resolve("cluster.yaml"),
+                            agents
+                                    ? Agents.patched(
+                                            cluster,
+                                            "PerconaPGCluster",
+                                            Agents.patch(true, "postgres-operator.crunchydata.com/patroni")::ofPercona)
+                                    : cluster));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -95,7 +113,17 @@ final class Percona implements Maker {
 
     @Override
     public boolean tellsLogEnd() {
-        return false;
+        return agents;
+    }
+
+    @Override
+    public boolean hasGuards() {
+        return agents;
+    }
+
+    @Override
+    public Maker withAgents() {
+        return new Percona(true);
     }
 
     @Override

@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Zalando's postgres-operator: the real one runs in each city and makes the cluster from a {@code postgresql} resource. Its images have stand-ins. */
-final class Zalando implements Maker {
+record Zalando(boolean agents) implements Maker {
     private static final Template OPERATOR = Template.read("src/test/resources/lab/maker/zalando/operator.yaml");
     private static final Template CLUSTER = Template.read("src/test/resources/lab/maker/zalando/cluster.yaml");
+
+    /** The operator enforces these. With the agents, Patroni keeps its defaults. */
+    private static final String TIMING = "ttl: 20, loop_wait: 2, retry_timeout: 3, ";
 
     private static final Duration TO_CREATE = Duration.ofSeconds(90);
 
@@ -37,15 +40,20 @@ final class Zalando implements Maker {
         var manifests = Tools.zalando().resolve("manifests");
         try {
             var operator = Files.createDirectories(folder.resolve("operator")).toRealPath();
+            var documents = CLUSTER.filled(Map.of(
+                    "timing",
+                    agents ? "" : TIMING,
+                    "number",
+                    Integer.toString(city.number()),
+                    "postgres",
+                    Tools.variables(tools()).get("SIAGA_POSTGRES_VERSION"),
+                    "standby",
+                    city.equals(first) ? "" : standby));
             var cluster = Files.writeString(
                     folder.resolve("cluster.yaml"),
-                    CLUSTER.filled(Map.of(
-                            "number",
-                            Integer.toString(city.number()),
-                            "postgres",
-                            Tools.variables(tools()).get("SIAGA_POSTGRES_VERSION"),
-                            "standby",
-                            city.equals(first) ? "" : standby)));
+                    agents
+                            ? Agents.patched(documents, "postgresql", Agents.patch(true, "cluster-name")::ofZalando)
+                            : documents);
             return List.of(
                     manifests.resolve("postgresql.crd.yaml"),
                     OPERATOR.overlay(
@@ -75,7 +83,17 @@ final class Zalando implements Maker {
 
     @Override
     public boolean tellsLogEnd() {
-        return false;
+        return agents;
+    }
+
+    @Override
+    public boolean hasGuards() {
+        return agents;
+    }
+
+    @Override
+    public Maker withAgents() {
+        return new Zalando(true);
     }
 
     /** Waits until the operator has created the role and the database. */

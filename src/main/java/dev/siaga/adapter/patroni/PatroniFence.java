@@ -55,7 +55,7 @@ public final class PatroniFence {
             return new PromotionProtection.Unknown();
         }
         Duration most =
-                timing.fenceGrace(observation).minus(timing.stopMargin()).minus(HOOKS_TURN);
+                timing.demotionGrace(observation).minus(timing.stopMargin()).minus(HOOKS_TURN);
         Optional<Duration> after = observation
                 .settings()
                 .flatMap(settings -> settings.scripts().prePromote())
@@ -69,16 +69,26 @@ public final class PatroniFence {
     }
 
     /**
-     * Why the fence is unsound, with the remedy; empty when it is sound as far as Patroni's settings go.
+     * Why this city may not be promoted with Patroni's settings, with the remedy.
      *
      * @param place where a setting is to be changed so that nobody undoes it, such as " in spec.patroni"; empty if in Patroni itself
+     * @param agents whether fencing agents stop the primary. Then it doesn't matter whether Patroni does, or how soon
      */
-    public static Optional<String> fault(Observation.Settings settings, Timing timing, String place) {
-        return failsToStop(settings, timing, place).or(() -> tooSlowOrOld(settings, timing, place));
+    public static Optional<String> fault(Observation.Settings settings, Timing timing, String place, boolean agents) {
+        return failsToStop(settings, timing, place, agents)
+                .or(() -> Optional.of("Patroni is paused, so it promotes nobody: run patronictl resume")
+                        .filter(_ -> settings.paused()))
+                .or(() -> tooSlow(settings, timing, place).filter(_ -> !agents))
+                .or(() -> tooOld(settings));
     }
 
     /** The faults with which a primary may outlast the fence grace. A slow Patroni is none: the grace grows with it. */
-    public static Optional<String> failsToStop(Observation.Settings settings, Timing timing, String place) {
+    public static Optional<String> failsToStop(
+            Observation.Settings settings, Timing timing, String place, boolean agents) {
+        return outlivesItsLock(settings, place).filter(_ -> !agents).or(() -> wrongClock(settings, timing));
+    }
+
+    private static Optional<String> outlivesItsLock(Observation.Settings settings, String place) {
         if (settings.failsafe()) {
             return Optional.of(
                     "Patroni's failsafe_mode is on, so it stays primary without its lock: set failsafe_mode: false"
@@ -92,6 +102,10 @@ public final class PatroniFence {
             return Optional.of(
                     "Patroni runs postgresql.before_stop before it stops a primary, and waits for it without a limit: remove it (patronictl edit-config), and let the callback on_stop do what it did");
         }
+        return Optional.empty();
+    }
+
+    private static Optional<String> wrongClock(Observation.Settings settings, Timing timing) {
         if (settings.clockSkew().compareTo(timing.margin()) > 0) {
             return Optional.of(
                     "the clock of a Patroni member differs from the operator's by %.1f s or more, beyond lease.margin: synchronise the nodes' clocks"
@@ -100,20 +114,24 @@ public final class PatroniFence {
         return Optional.empty();
     }
 
-    private static Optional<String> tooSlowOrOld(Observation.Settings settings, Timing timing, String place) {
+    private static Optional<String> tooSlow(Observation.Settings settings, Timing timing, String place) {
         if (settings.timing().slowerThan(timing.lock())) {
             return Optional.of(
                     "Patroni's ttl, loop_wait or retry_timeout is longer than the policy's patroni section says: lower it%s, or raise it in the policy of every city"
                             .formatted(place));
         }
+        return Optional.empty();
+    }
+
+    private static Optional<String> tooOld(Observation.Settings settings) {
         return settings.oldestVersion()
-                .filter(PatroniFence::tooOld)
+                .filter(PatroniFence::isOld)
                 .map(version -> "a member runs Patroni %s, whose demotion can lose data: upgrade to 4.1 or newer"
                         .formatted(version));
     }
 
     /** An unreadable version is no fault: development builds have such. */
-    private static boolean tooOld(String version) {
+    private static boolean isOld(String version) {
         Matcher m = VERSION.matcher(version);
         if (!m.lookingAt()) {
             return false;

@@ -15,5 +15,5 @@ public record AgentTiming(
         @Size(min = 2, max = 16)
         @Pattern(FailoverPolicySpec.DURATION)
         @JsonPropertyDescription(
-                "How long a primary goes on while its API server doesn't answer: the agent's --retry-timeout. An asynchronous failover waits that much longer. A city whose agents have a longer one may not become primary.")
+                "How long a primary goes on while its API server doesn't answer: the agent's --retry-timeout. An asynchronous failover waits that much longer while an instance is not known to be guarded. A city whose agents have a longer one may not become primary.")
         String retryTimeout) {}

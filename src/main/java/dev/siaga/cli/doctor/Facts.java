@@ -46,8 +46,11 @@ public record Facts(
         Optional<Estate.Commits> ofTwoCities,
         Optional<Known<CloudNativePg>> cloudNativePg,
         Failover failover) {
-    /** @param canBeSynchronous false where the database's operator would undo synchronous replication */
-    public record Failover(boolean alwaysWaitsForFence, boolean canBeSynchronous) {}
+    /**
+     * @param canBeSynchronous false where the database's operator would undo synchronous replication
+     * @param agents whether every member's Pod has the fencing agent
+     */
+    public record Failover(boolean alwaysWaitsForFence, boolean canBeSynchronous, boolean agents) {}
 
     /**
      * The city's Cluster, where CloudNativePG runs the database. Nothing of Patroni is judged then.

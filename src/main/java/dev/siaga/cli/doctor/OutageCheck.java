@@ -15,11 +15,14 @@ final class OutageCheck {
     private static final Duration PROMOTION = Duration.ofSeconds(1);
 
     /** @param lock the engine's timing in this city, which may be shorter than the policy allows */
-    private record Setup(Timing policy, Timing.LockTiming lock, boolean synchronous, boolean alwaysWait) {
+    private record Setup(
+            Timing policy, Timing.LockTiming lock, boolean synchronous, boolean alwaysWait, boolean agents) {
         Duration outage() {
             return synchronous && !alwaysWait
                     ? Forecast.withoutFence(policy)
-                    : policy.lease().plus(policy.fenceGrace(lock)).plus(PROMOTION);
+                    : policy.lease()
+                            .plus(agents ? policy.guardedGrace(lock) : policy.demotionGrace(lock))
+                            .plus(PROMOTION);
         }
     }
 
@@ -33,7 +36,11 @@ final class OutageCheck {
                 ? seen.timing()
                 : facts.timing().lock();
         var now = new Setup(
-                facts.timing(), lock, facts.commitsWait(), facts.failover().alwaysWaitsForFence());
+                facts.timing(),
+                lock,
+                facts.commitsWait(),
+                facts.failover().alwaysWaitsForFence(),
+                facts.failover().agents());
         String message =
                 "if this city is primary and loses power, writes stop for about %d s, calculated from the timeouts"
                         .formatted(now.outage().toSeconds());
@@ -69,19 +76,22 @@ final class OutageCheck {
         changes.add(new Change(
                 "set lease: {duration: %ds, renewEvery: 1s, margin: 1s} in the policy of every city"
                         .formatted(lease.toSeconds()),
-                new Setup(shorter, now.lock(), now.synchronous(), now.alwaysWait())));
+                new Setup(shorter, now.lock(), now.synchronous(), now.alwaysWait(), now.agents())));
         changes.add(new Change(
                 "remove fence.alwaysWait: the old primary may then accept writes for a while, but acknowledges none",
-                new Setup(policy, now.lock(), now.synchronous(), false)));
+                new Setup(policy, now.lock(), now.synchronous(), false, now.agents())));
         if (facts.cloudNativePg().isEmpty()) {
             changes.add(new Change(
                     "set Patroni's ttl to 20, loop_wait to 2 and retry_timeout to 3 in every city, and don't let it bypass the API service: it then stops a primary whose API server pauses for 3 s",
-                    new Setup(policy, FastProfile.PATRONI, now.synchronous(), now.alwaysWait())));
+                    new Setup(policy, FastProfile.PATRONI, now.synchronous(), now.alwaysWait(), now.agents())));
         }
+        changes.add(new Change(
+                "add the fencing agent in every city, with the patch that kubectl siaga init --cluster-patch writes",
+                new Setup(policy, now.lock(), now.synchronous(), now.alwaysWait(), true)));
         if (facts.failover().canBeSynchronous()) {
             changes.add(new Change(
                     "set replication: Synchronous in the policy of every city: each commit then waits for another city",
-                    new Setup(policy, now.lock(), true, now.alwaysWait())));
+                    new Setup(policy, now.lock(), true, now.alwaysWait(), now.agents())));
         }
         return changes.stream();
     }

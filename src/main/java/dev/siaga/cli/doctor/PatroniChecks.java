@@ -22,17 +22,21 @@ final class PatroniChecks {
         List<Finding> findings = new ArrayList<>();
         Timing policy = facts.timing();
         Facts.Owner owner = facts.owner();
+        boolean agents = facts.failover().agents();
         Stream.<Function<Timing, Observation.Settings>>of(
                         timing -> sole(timing.lock(), settings.paused(), false),
                         timing -> sole(timing.lock(), false, settings.failsafe()),
                         _ -> sole(settings.timing(), false, false))
-                .flatMap(only -> PatroniFence.fault(only.apply(policy), policy, owner.place()).stream())
+                .flatMap(only -> PatroniFence.fault(only.apply(policy), policy, owner.place(), agents).stream())
                 .forEach(fault -> findings.add(Finding.told(FENCE, fault)));
         if (findings.isEmpty()) {
             findings.add(Finding.good(
-                    FENCE, "its timing is within the policy's, failsafe_mode is off, and it isn't paused"));
+                    FENCE,
+                    agents
+                            ? "it isn't paused, and the fencing agents don't depend on its other settings"
+                            : "its timing is within the policy's, failsafe_mode is off, and it isn't paused"));
         }
-        findings.addAll(rewind(settings, owner));
+        findings.addAll(rewind(settings, owner, agents));
         findings.addAll(slots(settings.slots(), facts.slots()));
         synchronousMode(settings, facts).ifPresent(findings::add);
         return findings;
@@ -62,7 +66,7 @@ final class PatroniChecks {
         return new Observation.Settings(timing, paused, failsafe, Optional.empty(), Duration.ZERO, Optional.empty());
     }
 
-    private static List<Finding> rewind(Facts.Settings settings, Facts.Owner owner) {
+    private static List<Finding> rewind(Facts.Settings settings, Facts.Owner owner, boolean agents) {
         List<Finding> findings = new ArrayList<>();
         Doctor.when(
                         !settings.rewinds(),
@@ -71,7 +75,7 @@ final class PatroniChecks {
                                 "use_pg_rewind is off: an old primary that comes back must be cloned again",
                                 owner.toSet().apply("postgresql.use_pg_rewind: true")))
                 .ifPresent(findings::add);
-        failedRewind(settings, owner)
+        failedRewind(settings, owner, agents)
                 .filter(_ -> settings.rewinds() || settings.failedRewind() == Facts.FailedRewind.UNGUARDED)
                 .ifPresent(findings::add);
         Doctor.when(
@@ -91,23 +95,24 @@ final class PatroniChecks {
         return findings;
     }
 
-    private static Optional<Finding> failedRewind(Facts.Settings settings, Facts.Owner owner) {
+    private static Optional<Finding> failedRewind(Facts.Settings settings, Facts.Owner owner, boolean agents) {
         String mount = "mount guard-rewind.sh of the ConfigMap siaga-guards into every member, as a program; then ";
         String guard = "postgresql.bin_name.pg_rewind: PATH/guard-rewind.sh";
+        String clone = "postgresql.remove_data_directory_on_rewind_failure: true";
         return switch (settings.failedRewind()) {
             case KEPT ->
                 Optional.of(Finding.advice(
                         "rewind",
                         "a rewind that fails leaves the city without a database",
-                        mount
-                                + owner.toSet()
-                                        .apply(guard
-                                                + " and postgresql.remove_data_directory_on_rewind_failure: true")));
+                        agents
+                                ? owner.toSet().apply(clone)
+                                : mount + owner.toSet().apply(guard + " and " + clone)));
             case DELETED ->
                 Optional.of(Finding.advice(
-                        "rewind",
-                        "Patroni deletes this city's data if an empty database takes the primary's place while Siaga can't act",
-                        mount + owner.toSet().apply(guard)));
+                                "rewind",
+                                "Patroni deletes this city's data if an empty database takes the primary's place while Siaga can't act",
+                                mount + owner.toSet().apply(guard)))
+                        .filter(_ -> !agents);
             case UNGUARDED ->
                 Optional.of(Finding.fault(
                         "rewind",
@@ -202,7 +207,7 @@ final class PatroniChecks {
                 member.version());
         Duration none = Duration.ZERO;
         var bound = new Timing(none, none, none, only.timing(), false, none, none, none, none, none);
-        return PatroniFence.fault(only, bound, "")
+        return PatroniFence.fault(only, bound, "", false)
                 .map(fault -> Finding.told(check, member.name() + ": " + fault))
                 .stream()
                 .toList();

@@ -53,7 +53,7 @@ abstract class ExaminedCity {
     Facts.Guards guards = new Facts.Guards(true, true, false, List.of(), List.of());
     Optional<Facts.LoadBalancer> loadBalancer = Optional.empty();
     List<String> placeholders = List.of();
-    Facts.Failover failover = new Facts.Failover(false, true);
+    Facts.Failover failover = new Facts.Failover(false, true, false);
     boolean commitsWait;
     boolean logsIn = true;
     List<Facts> others = List.of();

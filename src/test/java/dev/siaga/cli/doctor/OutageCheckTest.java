@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.patroni.PatroniFence;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,9 +16,9 @@ class OutageCheckTest extends ExaminedCity {
     @CsvSource(delimiter = '|', textBlock = """
             # loop_wait | retry_timeout | synchronous | alwaysWait | can be synchronous | outage | the change
             10 | 10 | false | false | true  | 48 | for about 12 s, set replication: Synchronous
-            10 | 10 | false | false | false | 48 | for about 27 s, set Patroni's ttl to 20
-            10 | 10 | false | true  | true  | 48 | for about 27 s, set Patroni's ttl to 20
-            2  | 3  | false | false | false | 27 | for about 24 s, set lease: {duration: 12s,
+            10 | 10 | false | false | false | 48 | for about 18 s, add the fencing agent
+            10 | 10 | false | true  | true  | 48 | for about 18 s, add the fencing agent
+            2  | 3  | false | false | false | 27 | for about 18 s, add the fencing agent
             10 | 10 | true  | false | true  | 12 | for about 6 s, set lease: {duration: 12s,
             10 | 10 | true  | true  | true  | 48 | for about 12 s, remove fence.alwaysWait
             """)
@@ -31,7 +33,7 @@ class OutageCheckTest extends ExaminedCity {
         settings = Known.seen(
                 settings(PatroniFence.timing(seconds(30), seconds(loopWait), seconds(retryTimeout)), false, false));
         commitsWait = synchronous;
-        failover = new Facts.Failover(alwaysWait, possible);
+        failover = new Facts.Failover(alwaysWait, possible, false);
 
         Finding found = examine().stream()
                 .filter(finding -> finding.check().equals("expected outage"))
@@ -41,5 +43,14 @@ class OutageCheckTest extends ExaminedCity {
         assertEquals(Finding.Verdict.GOOD, found.verdict());
         assertTrue(found.message().contains("about %d s".formatted(outage)), found.message());
         assertTrue(found.remedy().startsWith(change), found.remedy());
+    }
+
+    @Test
+    void with_agents_the_outage_does_not_depend_on_patroni_and_failsafe_mode_is_no_fault() {
+        settings = Known.seen(settings(PATRONI, true, false));
+        failover = new Facts.Failover(false, false, true);
+
+        assertEquals(List.of(), with(examine(), Finding.Verdict.FAULT));
+        assertTrue(examine().stream().anyMatch(finding -> finding.message().contains("writes stop for about 18 s")));
     }
 }

@@ -11,6 +11,7 @@ import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.model.WaitOrder;
+import dev.siaga.rules.words.Longer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -123,7 +124,7 @@ public final class Fence {
      * being promoted, no time makes up for it.
      */
     private static boolean outwaited(Permit.Primary ended, Observation observation, Instant now, Timing timing) {
-        Instant stopped = end(ended, timing).plus(timing.fenceGrace(observation));
+        Instant stopped = end(ended, timing).plus(timing.demotionGrace(observation));
         if (lookedAfter(stopped, observation)
                 && observation.members().stream().anyMatch(m -> m instanceof Member.Running && m.seenUp())) {
             return false;
@@ -131,7 +132,8 @@ public final class Fence {
         Instant harmless = harmlessFrom(ended, timing);
         boolean heard = observation instanceof Observation.Observed
                 && observation.members().stream().noneMatch(m -> silent(m, harmless) || m.seenUp());
-        return !now.isBefore(heard ? stopped : stopped.plus(POD_DELETION));
+        // An agent that hasn't heard of an early end goes by the permit's whole length.
+        return !now.isBefore(heard ? stopped : stopped.plus(Longer.of(POD_DELETION, timing.permit())));
     }
 
     /**
@@ -144,7 +146,7 @@ public final class Fence {
             return List.of();
         }
         Instant end = end(p, timing);
-        Duration grace = timing.fenceGrace(observation);
+        Duration grace = timing.demotionGrace(observation);
         if (!lookedAfter(end, observation)) {
             return List.of();
         }

@@ -16,6 +16,9 @@ public sealed interface FreezeProtection {
     /** A required watchdog resets the machine of a frozen member, whatever froze. */
     record Watchdog() implements FreezeProtection {}
 
+    /** The launcher stops PostgreSQL at the permit's end, whichever other process is frozen. */
+    record Agent() implements FreezeProtection {}
+
     /** The kubelets end frozen members within this time. */
     record Kubelet(Duration within) implements FreezeProtection {}
 

@@ -42,16 +42,25 @@ public record Timing(
     }
 
     /**
-     * The time within which the engine stops accepting writes once it may not renew its lock. A required watchdog resets
-     * a frozen machine within the lock's ttl. While the engine's timing is unknown, the slowest allowed one counts.
+     * The time within which the engine stops accepting writes once it may not renew its lock. It is the fence grace
+     * unless the agents guard every member. A required watchdog resets a frozen machine within the lock's ttl. While
+     * the engine's timing is unknown, the slowest allowed one counts.
      */
-    public Duration fenceGrace(Observation observation) {
-        return fenceGrace(
-                observation.settings().map(Observation.Settings::timing).orElse(lock));
+    public Duration demotionGrace(Observation observation) {
+        return demotionGrace(lock(observation));
     }
 
-    public Duration fenceGrace(LockTiming actual) {
+    public LockTiming lock(Observation observation) {
+        return observation.settings().map(Observation.Settings::timing).orElse(lock);
+    }
+
+    public Duration demotionGrace(LockTiming actual) {
         return watchdogRequired ? actual.ttl() : actual.demotesWithin().plus(stopMargin);
+    }
+
+    /** The fence grace where the agents guard every member. A frozen machine stops nothing, so a required watchdog still counts. */
+    public Duration guardedGrace(LockTiming actual) {
+        return watchdogRequired ? actual.ttl() : stopMargin;
     }
 
     /**
@@ -72,7 +81,7 @@ public record Timing(
      * under epochs that it has forgotten, with all that wrote under them.
      */
     public Duration quiet(Observation observation) {
-        return lease.plus(margin).plus(fenceGrace(observation));
+        return lease.plus(margin).plus(demotionGrace(observation));
     }
 
     /**

@@ -53,7 +53,7 @@ public final class HeartbeatFactory {
                         designated.map(Member.Running::timeline).orElse(0L),
                         designated.map(Member.Running::position).orElse(Lsn.ZERO),
                         permit.lastKnown().epoch(),
-                        timing.fenceGrace(observation),
+                        timing.demotionGrace(observation),
                         Fence.fencedEpoch(permit, observation, now, timing),
                         highestEpoch,
                         ineligibleReason)

@@ -133,7 +133,7 @@ final class SwitchoverSyncPhase {
         if (from.filter(position -> SyncStandbySelection.reached(q, record, to, position))
                 .isEmpty()) {
             Duration most = record.syncStandbys().waits()
-                    ? timeout(s).plus(s.estate().timing().fenceGrace(s.observation()))
+                    ? timeout(s).plus(s.estate().timing().demotionGrace(s.observation()))
                     : timeout(s);
             return s.streams().named().compareTo(most) >= 0
                     ? Optional.empty()

@@ -77,8 +77,22 @@ class FenceCheckTest {
         assertEquals(Optional.empty(), fault(GOOD.measured(Duration.ZERO, Optional.of(version))));
     }
 
+    @Test
+    void with_agents_only_a_pause_and_a_wrong_clock_are_left_and_a_pause_does_not_break_the_fence() {
+        Timing.LockTiming slow =
+                PatroniFence.timing(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10));
+        Observation.Settings paused = with(true, false, Given.PATRONI);
+        Observation.Settings skewed = GOOD.measured(Given.TIMING.margin().plusMillis(1), Optional.empty());
+
+        assertEquals(Optional.empty(), PatroniFence.fault(with(false, true, slow), Given.TIMING, "", true));
+        assertTrue(
+                PatroniFence.fault(paused, Given.TIMING, "", true).orElseThrow().contains("resume"));
+        assertEquals(Optional.empty(), PatroniFence.failsToStop(paused, Given.TIMING, "", true));
+        assertTrue(PatroniFence.failsToStop(skewed, Given.TIMING, "", true).isPresent());
+    }
+
     private static Optional<String> fault(Observation.Settings settings) {
-        return PatroniFence.fault(settings, Given.TIMING, "");
+        return PatroniFence.fault(settings, Given.TIMING, "", false);
     }
 
     private static Observation.Settings with(boolean paused, boolean failsafe, Timing.LockTiming timing) {

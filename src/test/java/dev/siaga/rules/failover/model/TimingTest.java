@@ -34,7 +34,7 @@ class TimingTest {
     }
 
     private static Duration grace(Timing.LockTiming timing) {
-        return Given.TIMING.fenceGrace(new Observation.Observed(
+        return Given.TIMING.demotionGrace(new Observation.Observed(
                 Instant.EPOCH,
                 List.of(),
                 Optional.of(new Observation.Settings(

@@ -1,4 +1,4 @@
-package dev.siaga.adapter.cloudnativepg;
+package dev.siaga.adapter.agent;
 
 import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
@@ -42,7 +42,7 @@ public record DatabaseStatus(
     /**
      * @param reportsReceived false while it still replays the WAL that it had before its start
      * @param receiverRuns also while the WAL receiver only connects
-     * @param disconnectMarker the value of {@link ClusterChange.Disconnect#MARKER} that is in effect, while its source is nowhere
+     * @param disconnectMarker the value of {@code siaga.disconnected} that is in effect, while its source is nowhere
      */
     public record Standby(
             Lsn replayed,

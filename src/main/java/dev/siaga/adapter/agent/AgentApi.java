@@ -1,4 +1,4 @@
-package dev.siaga.adapter.cloudnativepg;
+package dev.siaga.adapter.agent;
 
 import io.quarkus.rest.client.reactive.Url;
 import jakarta.ws.rs.GET;

@@ -1,4 +1,4 @@
-package dev.siaga.adapter.cloudnativepg;
+package dev.siaga.adapter.agent;
 
 import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
@@ -8,22 +8,21 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What the fencing agent reports of its instance.
+ * What the fencing agent reports of an instance of CloudNativePG.
  *
  * @param standby whether the data directory has {@code standby.signal}
  * @param promoting whether PostgreSQL was told to promote, and is still in recovery
  * @param permitted whether the agent lets the instance be primary now
- * @param disarmed whether it stops nothing, because it knows of no admission policy for its Cluster
  * @param unguarded whether PostgreSQL runs without the launcher's watcher, so that no deadline would stop it
  * @param database the last answer of PostgreSQL. It is current only in the state {@link State#RUNNING}
  */
 public record AgentStatus(
-        String podUid,
+        FenceStatus fence,
         State state,
         boolean standby,
         boolean promoting,
         boolean permitted,
-        boolean disarmed,
+
         boolean unguarded,
         Duration retryTimeout,
         Instant clock,
@@ -43,7 +42,7 @@ public record AgentStatus(
     public static AgentStatus parse(Fields answer) {
         String state = answer.text("state").orElse("");
         return new AgentStatus(
-                answer.text("podUid").orElse(""),
+                FenceStatus.parse(answer),
                 Arrays.stream(State.values())
                         .filter(known -> known.name().equals(state))
                         .findFirst()
@@ -51,7 +50,6 @@ public record AgentStatus(
                 answer.flag("standby"),
                 answer.flag("promoting"),
                 answer.flag("permitted"),
-                answer.flag("disarmed"),
                 answer.flag("unguarded"),
                 Duration.ofMillis(required(answer, "retryTimeoutMillis")),
                 Instant.ofEpochMilli(required(answer, "clockMillis")),
