@@ -137,7 +137,7 @@ SCRIPTS = $(shell git grep -lE '^\#!.*/(env )?(ba)?sh' -- . ':!*.java' ':!*.md')
 
 .PHONY: scripts
 scripts: ## Judge the shell scripts with shellcheck, and the typed guards with mypy
-	@mypy --strict --no-error-summary --cache-dir target/mypy config/guards/keep-wal.py config/guards/lost-transactions.py tools/nodes/images tools/nodes/*.py src/test/resources/lab/cloudnativepg/sidecar.py
+	@mypy --strict --no-error-summary --cache-dir target/mypy config/guards/keep-wal.py config/guards/lost-transactions.py src/main/resources/agent/socket-relay.py tools/nodes/images tools/nodes/*.py src/test/resources/lab/cloudnativepg/sidecar.py
 	@shellcheck $(SCRIPTS) && echo "scripts are sound"
 
 ##@ Test

@@ -115,10 +115,10 @@
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-opentelemetry</artifactId>
     </dependency>
-    <!-- Patroni doesn't tell the effective synchronous_commit: only PostgreSQL itself does. -->
+    <!-- The fencing agent verifies the operator's token. -->
     <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-reactive-pg-client</artifactId>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -643,16 +643,9 @@ spec:
                     minimum: 1.0
                     type: "integer"
                   postgresSecret:
-                    description: "Name of a Secret in the same namespace with the\
-                      \ keys username and password of a PostgreSQL role that may log\
-                      \ in, and optionally dbname (default: postgres). With it Siaga\
-                      \ reads the primary's effective synchronous_commit and synchronous_standby_names.\
-                      \ If the role is a member of pg_checkpoint, Siaga also runs\
-                      \ CHECKPOINT before a switchover. If it is a member of pg_signal_backend,\
-                      \ Siaga ends logical consumers then; otherwise a switchover\
-                      \ waits while one is connected. It needs no other privilege.\
-                      \ Left out: Siaga verifies synchronous replication only by the\
-                      \ standbys' sync_state and by Patroni's dynamic configuration."
+                    description: "It has no effect, because the fencing agent reads\
+                      \ PostgreSQL's settings and runs the checkpoint. Remove it,\
+                      \ its Secret and that role."
                     maxLength: 253
                     minLength: 1
                     type: "string"

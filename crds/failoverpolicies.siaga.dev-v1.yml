@@ -159,11 +159,8 @@ spec:
                   watchdogRequired:
                     default: false
                     description: "True when every Patroni member runs with a required\
-                      \ watchdog: the wait is then Patroni's ttl, within which a frozen\
-                      \ node is reset. False: stopMargin where the fencing agents\
-                      \ guard every member. Otherwise the longer of loop_wait and\
-                      \ retry_timeout, plus 2 * retry_timeout + stopMargin, within\
-                      \ which a running Patroni stops."
+                      \ watchdog, which resets a frozen machine. The fence grace is\
+                      \ then Patroni's ttl. False: it is stopMargin."
                     type: "boolean"
                 type: "object"
               lease:
@@ -588,10 +585,9 @@ spec:
                   \ new enough, and nothing there is too long to be Siaga's. Fenced:\
                   \ fencing works in this city, so it is True on a healthy primary\
                   \ too. ShardAssigned, if shards are used: the shard that the namespace's\
-                  \ label names runs the estate. FreezeCovered: members of this city\
-                  \ that freeze are ended before another may be promoted, even when\
-                  \ the operator is dead. PromotionCovered: so are promotions that\
-                  \ are under way when this city loses the primary role. WritesOpen:\
+                  \ label names runs the estate. FreezeCovered and PromotionCovered:\
+                  \ the fencing agents guard every member, so a primary or a promotion\
+                  \ stops even if the engine is frozen and the operator is dead. WritesOpen:\
                   \ nothing in Patroni's configuration closes writes here. Synchronous,\
                   \ while spec.replication asks for that: PostgreSQL is seen to make\
                   \ commits wait, so no failover loses an acknowledged write. DnsHealthy,\

@@ -488,6 +488,14 @@ spec:
           - "create"
           - "update"
           - "patch"
+        - apiGroups:
+          - ""
+          resources:
+          - "serviceaccounts/token"
+          resourceNames:
+          - "siaga"
+          verbs:
+          - "create"
       deployments:
       - name: "siaga"
         label:

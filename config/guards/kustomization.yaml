@@ -3,7 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 configMapGenerator:
   - name: siaga-guards
-    files: [guard-promotion.py, guard-rewind.sh, keep-wal.py, log-end.py, lost-transactions.py]
+    files: [guard-rewind.sh, keep-wal.py, log-end.py, lost-transactions.py]
     options:
       disableNameSuffixHash: true # a new version reaches running Pods without a restart
       labels: {siaga.dev/guards: "3"}

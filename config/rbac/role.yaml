@@ -1,5 +1,5 @@
-# In the operator's own namespace: which replica leads, the record of the city's session at the quorum, and which
-# incidents were seen.
+# In the operator's own namespace: which replica leads, the record of the city's session at the quorum, which
+# incidents were seen, and its own tokens.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: siaga}
@@ -10,6 +10,10 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, create, update, patch]
+  - apiGroups: [""] # the tokens that it shows to the fencing agents
+    resources: [serviceaccounts/token]
+    resourceNames: [siaga]
+    verbs: [create]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -159,7 +159,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.city }} can't be fenced"
-            description: It may not become primary of {{ $labels.namespace }}/{{ $labels.policy }}; if it is, a failover may wait for kubectl siaga confirm-stopped. The condition Fenced says why.
+            description: While it is primary of {{ $labels.namespace }}/{{ $labels.policy }}, a failover may wait for kubectl siaga confirm-stopped. The condition Fenced says why.
             runbook_url: https://placeholder.example.org/siaga/blob/main/docs/runbooks.md#siagafenceunsound
         - alert: SiagaFenceUnconfirmed
           expr: max by (namespace, policy) (siaga_fence_unconfirmed) == 1

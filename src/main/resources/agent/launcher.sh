@@ -7,6 +7,7 @@
 #   wanted     is written when a start or a promotion waits for a deadline, so that the agent asks at once
 #   watcher    by the watcher: the postmaster's PID, the time of its last check, and primary or standby
 #   promoting  exists from pg_ctl promote until the next start
+#   socket     by socket-relay.py, with Patroni: leads to PostgreSQL's own Unix socket
 #   run        is open in every process of one run of PostgreSQL, as descriptor 9
 state=${0%/*}/state name=${0##*/}
 
@@ -119,5 +120,7 @@ permitted
 (umask 022 && report) # the agent may be another user
 # Under another title Patroni would take the watcher for a client's session, and wait for it during a shutdown.
 (trap '' HUP INT QUIT TERM && exec -a 'postgres: bgworker: siaga fence ' "$BASH" "$0" --siaga-watch "$postmaster" "$role" "$data") &
+# The relay isn't the postmaster's child, so its death is no crash.
+[ ! -e "${0%/*}/socket-relay.py" ] || (python3 -I -S "${0%/*}/socket-relay.py" "$state" "$data" </dev/null 8<&- &)
 # After a crash PostgreSQL would otherwise start again without its watcher.
 exec "$real" "$@" -c restart_after_crash=off 8<&-

@@ -14,7 +14,7 @@ bootstrap:
     ttl: 30
     loop_wait: 5
     retry_timeout: 5
-    failsafe_mode: false # would let a primary go on without its lock, which is Siaga's fence
+    failsafe_mode: false
     postgresql:
       use_pg_rewind: true
       use_slots: true

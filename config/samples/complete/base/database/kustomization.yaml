@@ -5,4 +5,4 @@ namespace: orders
 resources: [namespace.yaml, storage.yaml, credentials.yaml, patroni.yaml, members, ../../../../guards]
 configMapGenerator:
   - name: patroni
-    files: [10-estate.yml, 12-promotion.yml]
+    files: [10-estate.yml]

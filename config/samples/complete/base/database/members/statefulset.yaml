@@ -81,8 +81,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 720
-          # Ends a frozen member, with nobody's help, before another city may be promoted: 2 + 2 x 3 + 3 + 1 + 2 = 14 s at most, and the fence grace
-          # is 5 + 2 x 5 + 2 = 17 s. The condition FreezeCovered of the FailoverPolicy reckons this.
+          # Ends a frozen member, so that another one can lead.
           livenessProbe:
             httpGet: {path: /liveness, port: patroni}
             periodSeconds: 2

@@ -11,7 +11,7 @@ public final class Command {
 
     public record Outcome(int exitCode, String output) {}
 
-    static String run(String... command) {
+    public static String run(String... command) {
         return run(List.of(command));
     }
 

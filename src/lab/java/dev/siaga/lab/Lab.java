@@ -36,7 +36,13 @@ public final class Lab implements AutoCloseable {
         everyCity()
                 .forEach(city -> cities.put(
                         city, new LabCity(city, run, network, quorum, tools, images.toAbsolutePath(), layout)));
-        layout.disks().forEach((city, size) -> cities.get(city).limitDisk(size));
+        layout.disks().forEach((city, size) -> {
+            if (size.equals(Layout.STALLABLE)) {
+                cities.get(city).makeDiskStallable();
+            } else {
+                cities.get(city).limitDisk(size);
+            }
+        });
     }
 
     /**
@@ -267,6 +273,11 @@ public final class Lab implements AutoCloseable {
     /** Leaves no room on the disk of a city that has one of its own; repeated, it takes what was freed since. */
     public void fillDisk(String city) {
         city(city).fillDisk();
+    }
+
+    /** The disk of all volumes of a city whose layout says {@link Layout#STALLABLE}. */
+    public StallableDisk disk(String city) {
+        return city(city).stallableDisk();
     }
 
     /** Undoes {@link #fillDisk}. */

@@ -22,6 +22,7 @@ public final class LabCity implements AutoCloseable {
     private final Quorum quorum;
     private final NodePool nodes;
     private final KubernetesClient client;
+    private Optional<StallableDisk> disk = Optional.empty();
 
     LabCity(City city, Folder run, Network network, Quorum quorum, Tools tools, Path images, Layout layout) {
         this.city = city;
@@ -45,6 +46,17 @@ public final class LabCity implements AutoCloseable {
                 "mode=755,size=" + size,
                 "disk",
                 volumes().path().toString());
+    }
+
+    /** As {@link #limitDisk}, it comes before the power. */
+    void makeDiskStallable() {
+        limitDisk("2g");
+        disk = Optional.of(new StallableDisk(volumes().path()));
+    }
+
+    StallableDisk stallableDisk() {
+        return disk.orElseThrow(
+                () -> new IllegalStateException("the lab's layout gives this city no disk that can stall"));
     }
 
     void fillDisk() {
@@ -225,8 +237,10 @@ public final class LabCity implements AutoCloseable {
 
     @Override
     public void close() {
+        disk.ifPresent(StallableDisk::resume);
         client.close();
         processes.close();
         nodes.close();
+        disk.ifPresent(StallableDisk::close);
     }
 }

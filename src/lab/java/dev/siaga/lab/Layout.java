@@ -27,6 +27,9 @@ public record Layout(
         Release release,
         boolean keptAddresses,
         boolean defaultPolicy) {
+    /** Instead of a size: a disk of 2 GB that can also stall. */
+    public static final String STALLABLE = "stallable";
+
     /** The three cities of the design. */
     public static final Layout THREE = new Layout(City.ALL, Map.of(), 2, Map.of(), true, Release.THIS, false, false);
 

@@ -1,5 +1,6 @@
 package dev.siaga.lab;
 
+import dev.siaga.adapter.agent.AgentContainer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,9 +40,10 @@ record PodProcesses(List<Path> logFolders) {
         Command.attempt(Stream.concat(Stream.of("kill", "-" + signal), pids).toList());
     }
 
-    /** Runs a line of shell in the Pod's first container, as root and with the container's environment. */
+    /** Runs a line of shell in the Pod's first container that isn't the fencing agent, as root and with the container's environment. */
     String run(String namespace, String pod, String line) {
         long first = of(namespace, pod).stream()
+                .filter(pid -> !read(pid, "environ").contains(AgentContainer.OPERATOR_NAMESPACE + "="))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException("no Pod %s runs in the namespace %s".formatted(pod, namespace)));

@@ -1,6 +1,6 @@
 package dev.siaga.primacy;
 
-import dev.siaga.adapter.agent.FenceStatus;
+import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.patroni.PatroniClient;
@@ -21,7 +21,6 @@ import dev.siaga.fence.Permits;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.Scheduler;
 import dev.siaga.operator.Shard;
-import dev.siaga.patroni.AgentPoll;
 import dev.siaga.patroni.LocalSwitchover;
 import dev.siaga.patroni.OperatorResource;
 import dev.siaga.patroni.PatroniMembers;
@@ -50,7 +49,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -119,8 +117,8 @@ public final class Replica {
         /** What Patroni was asked for, and hasn't finished. */
         Optional<LocalSwitchover> switchover();
 
-        /** What the fencing agent in the Pod of a member of Patroni answers. */
-        FenceStatus agent(Pod pod) throws IOException;
+        /** The fencing agents in the Pods of the members. */
+        AgentClient agents();
 
         /** Whether Patroni's configuration makes this city a standby cluster. */
         boolean standsBy();
@@ -235,7 +233,8 @@ public final class Replica {
         parts.recloning = new StandIns.ByCaller(members, api);
         parts.inspector = new StandIns.Inspected(members, api);
         parts.moves = moves;
-        parts.agents = new AgentPoll(members, api::agent, scheduler.threads());
+        parts.agents = api.agents();
+        parts.threads = scheduler.threads();
         return parts.engine();
     }
 
@@ -298,7 +297,6 @@ public final class Replica {
                 "orders-db",
                 "http",
                 8008,
-                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of("siaga"),

@@ -54,13 +54,14 @@ import java.util.function.Consumer;
 final class StandIns {
     private StandIns() {}
 
-    /** Shows the host each order. Patroni's other checks need SQL and a PostgreSQL operator, which aren't simulated. */
+    /** Shows the host each order. Patroni's other checks need logical consumers and a PostgreSQL operator, which aren't simulated. */
     static Engines watched(Engine engine, Replica.Host host) {
         var watched = (Engine) Proxy.newProxyInstance(
                 Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, (_, method, arguments) -> {
                     if (method.getName().equals("checks") && engine instanceof PatroniEngine) {
                         return engine.checks().stream()
-                                .filter(check -> check.what().equals(PatroniEngine.POLLING_AGENTS))
+                                .filter(check -> List.of(PatroniEngine.POLLING_AGENTS, PatroniEngine.POLLING_PRIMARY)
+                                        .contains(check.what()))
                                 .toList();
                     }
                     if (arguments != null && arguments[arguments.length - 1] instanceof Order order) {
@@ -290,6 +291,12 @@ final class StandIns {
         Noted(Replica.Api api) {
             super(null);
             this.api = api;
+        }
+
+        /** Only logical consumers need it, and none is simulated. */
+        @Override
+        public Optional<byte[]> configuration(LocalCity city) {
+            return Optional.empty();
         }
 
         @Override

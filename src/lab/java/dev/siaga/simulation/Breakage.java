@@ -117,6 +117,10 @@ final class Breakage {
                 });
                 yield Optional.of(() -> full.forEach(m -> m.database.diskFull = false));
             }
+            case STORAGE_STALL -> {
+                member.database.stalledAt = Optional.of(world.now());
+                yield Optional.of(() -> member.database.stalledAt = Optional.empty());
+            }
             case REPLICATION_STALL -> {
                 estate.replicationStalls = true;
                 yield Optional.of(() -> estate.replicationStalls = false);

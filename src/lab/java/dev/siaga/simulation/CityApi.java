@@ -1,6 +1,6 @@
 package dev.siaga.simulation;
 
-import dev.siaga.adapter.agent.FenceStatus;
+import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.adapter.postgres.Listening;
 import dev.siaga.patroni.LocalSwitchover;
 import dev.siaga.primacy.Replica;
@@ -11,7 +11,6 @@ import dev.siaga.simulation.SimKube.Written;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -183,11 +182,7 @@ final class CityApi implements Replica.Api {
     }
 
     @Override
-    public FenceStatus agent(Pod pod) throws IOException {
-        return city.named(pod.getMetadata().getName())
-                .flatMap(member -> member.agent)
-                .filter(agent -> agent.serving() && city.blind == 0)
-                .orElseThrow(() -> new IOException("no answer"))
-                .fence(pod.getMetadata().getUid());
+    public AgentClient agents() {
+        return new AgentPort(city);
     }
 }

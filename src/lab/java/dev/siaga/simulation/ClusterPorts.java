@@ -13,6 +13,7 @@ import dev.siaga.cloudnativepg.ClusterPoller;
 import dev.siaga.cloudnativepg.Clusters;
 import dev.siaga.cloudnativepg.Instances;
 import dev.siaga.engine.Engine;
+import dev.siaga.engine.SwitchoverCheckpoint;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
@@ -46,7 +47,8 @@ final class ClusterPorts {
                 clusters,
                 instances,
                 new ClusterPoller(clusters, instances, new NoNodes(), threads),
-                new SimCloning(city));
+                new SimCloning(city),
+                new SwitchoverCheckpoint(new AgentPort(city), threads));
     }
 
     private static ClusterOperator operator(SimCity city) {
@@ -196,7 +198,7 @@ final class ClusterPorts {
                 throw new IOException("no answer");
             }
             threads.takes(city.estate.world.between(World.MS, 10 * World.MS));
-            return agent.status(pod.getMetadata().getUid(), recheck);
+            return agent.status(recheck);
         }
 
         @Override

@@ -67,7 +67,8 @@ enum Fault {
     EMPTY_DATABASE,
     LOCAL_SWITCHOVER,
     POD_DELETED,
-    BALANCER_DOWN;
+    BALANCER_DOWN,
+    STORAGE_STALL;
 
     /** Those that the seeds of most tests were found with: a seed means a history only together with the faults it is drawn from. */
     static final List<Fault> OF_THE_TESTS = upTo(UNDUE_PROMOTION);

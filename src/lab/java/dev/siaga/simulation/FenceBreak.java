@@ -54,7 +54,7 @@ final class FenceBreak {
             return Optional.empty();
         }
         boolean pause = world.chance(0.7);
-        if (city.estate.scenario.engine() == SimEngine.PATRONI_AGENT) {
+        if (city.estate.scenario.engine() == SimEngine.PATRONI) {
             return Optional.of(breaksBesideAgents(pause, world.chance(0.4)));
         }
         show(true, pause, !pause);
@@ -94,10 +94,7 @@ final class FenceBreak {
         boolean recorded = city.estate
                         .witness
                         .record()
-                        .filter(last -> last.city().equals(city.city)
-                                && (onlyTheLauncher()
-                                        ? last.fenceGrace().toNanos() > city.estate.stopMargin
-                                        : !last.fenceWorks()))
+                        .filter(last -> last.city().equals(city.city) && !last.fenceWorks())
                         .isPresent()
                 && city.kube.permit() instanceof Permit.Primary permit
                 && !permit.endedAt(World.BEGAN.plusNanos(world.now()));

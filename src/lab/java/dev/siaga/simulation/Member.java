@@ -57,7 +57,9 @@ final class Member {
         this.streamsAs = name;
         this.address = "10." + city.index + ".0." + (number + 1);
         this.database = new Postgres(this);
-        this.agent = estate.scenario.engine() == SimEngine.PATRONI ? Optional.empty() : Optional.of(new SimAgent(this));
+        this.agent = estate.scenario.engine() == SimEngine.PATRONI_WITHOUT_AGENT
+                ? Optional.empty()
+                : Optional.of(new SimAgent(this));
     }
 
     boolean up() {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 enum Mutant {
     NONE,
-    /** Nobody waits until the last holder has stopped. */
+    /** Nobody waits until the last holder has stopped. AgentFenceTest shows it. */
     SKIP_GRACE,
     /** The permit counts from the arrival of the answer, not from the sending of the keep-alive. */
     PERMIT_FROM_ANSWER,
@@ -45,7 +45,7 @@ enum Mutant {
     NO_PERMIT_COMPARE,
     /** The API server judges nothing. */
     NO_GUARD,
-    /** Primacy is given back while the city may still write. */
+    /** Primacy is given back while the city may still write. The executor checks the fence once more, so no known history shows it. */
     RELEASE_BEFORE_FENCED,
     /** The permit says standby before every member was seen in recovery. */
     STANDBY_BEFORE_RECOVERY,
@@ -75,9 +75,7 @@ enum Mutant {
     SILENT_IS_GONE,
     /** A database is given up as soon after many short reigns as after none. */
     FORGET_SHORT_REIGNS,
-    /** No hook ends a promotion that outlives its lock: with a living operator that is harmless. */
-    NO_PROMOTION_HOOK,
-    /** Nor does the operator take a member that was told to become primary for anything but a replica. */
+    /** The operator takes a member that was told to become primary for a replica. */
     PROMOTING_IS_REPLICA,
     /** Commits wait for one city fewer than they must. */
     ONE_RECEIPT_TOO_FEW,
@@ -106,7 +104,7 @@ enum Mutant {
     /** Data is rewound and deleted whatever the policy says, and without a copy. */
     NO_DISCARD_GATE,
 
-    /** No agent stops a primary of CloudNativePG: only its Lease is refused. */
+    /** No launcher stops a primary: only the engine's lock is refused. */
     NO_AGENT,
     /** The agent goes by the API server's last verdict, however old that is. */
     AGENT_WITHOUT_TIMEOUT,
@@ -124,10 +122,6 @@ enum Mutant {
     DEADLINE_OUTLIVES_PERMIT,
     /** The other cities wait only for the stop margin, although a member that may lead runs without the launcher. AgentFenceTest shows it. */
     UNGUARDED_LEADER;
-
-    boolean unhooked() {
-        return is(NO_PROMOTION_HOOK) || is(PROMOTING_IS_REPLICA);
-    }
 
     boolean is(Mutant other) {
         return this == other;
@@ -179,12 +173,13 @@ enum Mutant {
                         s,
                         q,
                         e.renewed(
-                                e.timeline(),
-                                e.position(),
-                                e.floor(),
-                                s.estate().timing().stopMargin(),
-                                e.lease(),
-                                e.timelines()));
+                                        e.timeline(),
+                                        e.position(),
+                                        e.floor(),
+                                        s.estate().timing().stopMargin(),
+                                        e.lease(),
+                                        e.timelines())
+                                .with(e.conditions().stopped()));
             case SKIP_GRACE ->
                 with(
                         s,

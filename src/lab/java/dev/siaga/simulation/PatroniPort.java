@@ -115,6 +115,7 @@ final class PatroniPort extends PatroniClient {
                 config.retryTimeout(),
                 config.paused(),
                 config.failsafe(),
+                false,
                 config.standby()
                         ? Optional.of(new StandbyCluster(
                                 Optional.of(upstream(config).host()),
@@ -124,8 +125,7 @@ final class PatroniPort extends PatroniClient {
                 Set.of(),
                 Observation.Writes.OPEN,
                 new Observation.SyncStandbyNames(
-                        config.awaited(), config.awaited().isPresent(), false, Optional.empty()),
-                Observation.Scripts.NONE);
+                        config.awaited(), config.awaited().isPresent(), false, Optional.empty()));
     }
 
     private Estate.Upstream upstream(Config config) {

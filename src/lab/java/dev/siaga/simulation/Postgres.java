@@ -1,6 +1,7 @@
 package dev.siaga.simulation;
 
 import dev.siaga.simulation.Timeline.End;
+import java.util.Optional;
 
 /**
  * One member's database: its data, whether it runs and as what. It accepts writes from the end of its promotion until it has really stopped;
@@ -33,6 +34,10 @@ final class Postgres {
     boolean streaming;
     boolean frozen;
     boolean diskFull;
+
+    /** Since when its volume takes no commit. */
+    Optional<Long> stalledAt = Optional.empty();
+
     boolean crashed;
     boolean startsAsPrimary;
     /** Its data directory has no standby.signal. */
@@ -185,9 +190,6 @@ final class Postgres {
             promoting = true;
             askedAt = world().now();
             member.agent.ifPresent(SimAgent::notice);
-            if (!member.estate.cloudNativePg()) {
-                PromotionHook.watch(this);
-            }
         }
     }
 

@@ -28,6 +28,9 @@ final class SimAgent {
     private final Duration retryTimeout;
     private Process process;
 
+    /** How much longer the launcher needs to stop PostgreSQL on starved processors. */
+    long starvedFor;
+
     private boolean serving;
     /** The launcher's file, which outlives the agent. */
     private long deadline;
@@ -165,7 +168,9 @@ final class SimAgent {
     private void setDeadline(long next) {
         deadline = next;
         if (next != UNLIMITED) {
-            world().after(Math.max(0, next - world().now()) + world().between(0, ENFORCED_WITHIN), this::enforce);
+            world().after(
+                            Math.max(0, next - world().now()) + starvedFor + world().between(0, ENFORCED_WITHIN),
+                            this::enforce);
         }
     }
 
@@ -224,7 +229,7 @@ final class SimAgent {
     }
 
     /** An answer to a recheck comes with the next request: here the agent only asks sooner. */
-    AgentStatus status(String podUid, boolean recheck) {
+    AgentStatus status(boolean recheck) {
         if (recheck && (deadline == UNLIMITED || !permitted())) {
             sleeping.give(true);
         }
@@ -235,7 +240,7 @@ final class SimAgent {
         }
         lastAnswer = lastAnswer.filter(_ -> database.log != null);
         return new AgentStatus(
-                fence(podUid),
+                fence(),
                 state,
                 !database.primaryData && database.log != null,
                 database.promoting,
@@ -246,18 +251,26 @@ final class SimAgent {
                 lastAnswer);
     }
 
-    FenceStatus fence(String podUid) {
+    FenceStatus fence() {
         boolean launched = !(member.city.fence.shown && member.city.fence.withoutLauncher);
-        if (launched && member.database.state != Postgres.State.DOWN) {
+        // A standby's watcher looks for standby.signal, and waits if the disk does.
+        boolean waits = member.database.stalledAt.isPresent() && !member.database.primaryData;
+        if (launched && !waits && member.database.state != Postgres.State.DOWN) {
             watchedAt = world().now();
         }
         return new FenceStatus(
-                podUid,
                 deadline == UNLIMITED,
                 launched && world().now() - watchedAt < 5 * World.S,
+                launched && watchedAt >= 0,
                 Optional.of(deadline)
                         .filter(end -> end != UNLIMITED)
                         .map(end -> Duration.ofNanos(Math.max(0, end - world().now()))));
+    }
+
+    Optional<DatabaseStatus> database() {
+        return Optional.of(member.database)
+                .filter(database -> state(database) == State.RUNNING)
+                .map(this::answer);
     }
 
     private static State state(Postgres database) {
@@ -302,6 +315,11 @@ final class SimAgent {
                                 database.streaming,
                                 marker.filter(_ -> database.source.equals(Postgres.NOWHERE)),
                                 Optional.empty()))
-                        .filter(_ -> recovery));
+                        .filter(_ -> recovery),
+                database.stalledAt
+                        .filter(_ -> !recovery)
+                        .map(at -> new DatabaseStatus.Stall(
+                                "its WAL isn't written",
+                                Duration.ofNanos(world().now() - Math.max(at, database.stateSince)))));
     }
 }

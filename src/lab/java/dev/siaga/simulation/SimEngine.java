@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /** What runs the databases of a history. */
 enum SimEngine {
     PATRONI,
-    /** Patroni with the fencing agent in each Pod. */
-    PATRONI_AGENT,
+    /** Its fence doesn't work, so a failover needs the old city's report or a human. */
+    PATRONI_WITHOUT_AGENT,
     CLOUDNATIVEPG;
 
     /** These edit Patroni's configuration or its lock, or need its REST API, its bootstrap or its way to stop. */
@@ -26,8 +26,8 @@ enum SimEngine {
     /** What goes wrong with it unless faults are named. One more would change the history of every seed. */
     List<Fault> faults() {
         Set<Fault> ofTheOther = switch (this) {
-            case PATRONI -> Set.of(Fault.CLOUDNATIVEPG_OPERATOR_DOWN, Fault.AGENT_CRASH);
-            case PATRONI_AGENT -> Set.of(Fault.CLOUDNATIVEPG_OPERATOR_DOWN);
+            case PATRONI_WITHOUT_AGENT -> Set.of(Fault.CLOUDNATIVEPG_OPERATOR_DOWN, Fault.AGENT_CRASH);
+            case PATRONI -> Set.of(Fault.CLOUDNATIVEPG_OPERATOR_DOWN);
             case CLOUDNATIVEPG -> ONLY_PATRONI;
         };
         return Stream.of(Fault.values())

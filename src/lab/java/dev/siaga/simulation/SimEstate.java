@@ -169,7 +169,7 @@ final class SimEstate {
             List<Member> accepting = witness.accepting();
             if (!accepting.isEmpty()) {
                 Member at = world.oneOf(accepting);
-                if (!at.database.diskFull && network.open(city, at.city.index)) {
+                if (!at.database.diskFull && at.database.stalledAt.isEmpty() && network.open(city, at.city.index)) {
                     long lsn = at.database.log.lsn() + world.between(1, 100);
                     at.database.log = new End(at.database.log.timeline(), lsn);
                     writes++;

@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -40,8 +41,10 @@ public final class Agent {
     private final Launcher launcher;
     private final Deadline deadline;
     private final PermitCheck check;
+    private final OperatorCheck operator;
+    private final LocalDatabase postgres;
 
-    /** Patroni reports its PostgreSQL itself, so these two are only for CloudNativePG. */
+    /** Patroni reports the state of its PostgreSQL itself, so these two are only for CloudNativePG. */
     private final Optional<ShutdownWatch> shutdown;
 
     private final Optional<StatusReport> report;
@@ -54,7 +57,9 @@ public final class Agent {
         podUid = settings.podUid();
         launcher = new Launcher(settings.programs());
         deadline = new Deadline(launcher.state());
-        check = new PermitCheck(settings, deadline);
+        var api = new ApiServer(settings);
+        check = new PermitCheck(settings, api, deadline);
+        operator = new OperatorCheck(api, settings.operatorNamespace());
         if (settings.engine() instanceof AgentSettings.CloudNativePg engine) {
             var processes = new PodProcesses();
             if (!processes.shared()) {
@@ -63,9 +68,11 @@ public final class Agent {
             }
             launcher.install();
             shutdown = Optional.of(new ShutdownWatch(engine.data(), processes));
-            report = Optional.of(new StatusReport(engine, processes, launcher, deadline));
+            postgres = new LocalDatabase(engine.socket());
+            report = Optional.of(new StatusReport(engine, processes, launcher, deadline, postgres));
         } else {
             launcher.installForPatroni();
+            postgres = new LocalDatabase(launcher.socket());
             shutdown = Optional.empty();
             report = Optional.empty();
         }
@@ -155,32 +162,45 @@ public final class Agent {
         });
     }
 
-    private Reply reply(String target) throws IOException, InterruptedException {
-        return switch (target) {
-            case "/liveness" ->
-                new Reply(
-                        System.nanoTime() - aliveAt < STUCK_AFTER.toNanos()
-                                ? HttpURLConnection.HTTP_OK
-                                : HttpURLConnection.HTTP_UNAVAILABLE,
-                        "{}");
-            case "/status" -> status();
-            case "/status?recheck" -> {
-                awaitPermission();
-                yield status();
+    private Reply reply(StatusServer.Request request) throws InterruptedException {
+        if (request.line().equals("GET /liveness")) {
+            boolean alive = System.nanoTime() - aliveAt < STUCK_AFTER.toNanos();
+            return new Reply(alive ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE, "{}");
+        }
+        if (!operator.accepts(request.token())) {
+            return new Reply(HttpURLConnection.HTTP_UNAUTHORIZED, "{}");
+        }
+        ObjectNode answer = JsonNodeFactory.instance.objectNode().put("podUid", podUid);
+        try {
+            switch (request.line()) {
+                case "GET /status" -> putStatus(answer);
+                case "GET /status?recheck" -> {
+                    awaitPermission();
+                    putStatus(answer);
+                }
+                case "GET /database" -> answer.set("database", postgres.statusOrStall());
+                case "POST /checkpoint" -> postgres.checkpoint();
+                case "POST /end-consumers" -> postgres.endConsumers();
+                default -> {
+                    return new Reply(HttpURLConnection.HTTP_NOT_FOUND, "{}");
+                }
             }
-            default -> new Reply(HttpURLConnection.HTTP_NOT_FOUND, "{}");
-        };
+        } catch (IOException e) {
+            answer.put("failure", Objects.toString(e.getMessage(), "PostgreSQL has closed the session"));
+        }
+        return new Reply(HttpURLConnection.HTTP_OK, answer.toString());
     }
 
     /** Writes what {@code FenceStatus} reads. */
-    private Reply status() throws IOException, InterruptedException {
-        ObjectNode status = report.isPresent() ? report.get().now() : JsonNodeFactory.instance.objectNode();
+    private void putStatus(ObjectNode status) throws IOException, InterruptedException {
+        if (report.isPresent()) {
+            status.setAll(report.get().now());
+        }
         Optional<Duration> remaining = deadline.remaining();
-        status.put("podUid", podUid)
-                .put("disarmed", remaining.isEmpty())
-                .put("watched", launcher.watched().isPresent());
+        status.put("disarmed", remaining.isEmpty())
+                .put("watched", launcher.watched().isPresent())
+                .put("launched", launcher.launched());
         remaining.ifPresent(left -> status.put("remainingMillis", left.toMillis()));
-        return new Reply(HttpURLConnection.HTTP_OK, status.toString());
     }
 
     /** The caller only makes the agent ask sooner. The verdict is still the API server's. */

@@ -19,7 +19,14 @@ import java.util.Optional;
  * @param volume the volume that the agent shares with the database's container
  */
 record AgentSettings(
-        String cluster, String pod, String podUid, Engine engine, URI apiServer, Path account, Path volume) {
+        String cluster,
+        String pod,
+        String podUid,
+        String operatorNamespace,
+        Engine engine,
+        URI apiServer,
+        Path account,
+        Path volume) {
     private static final String RETRY_TIMEOUT = "--retry-timeout";
     private static final String LOCK = "--patroni-lock";
     private static final String SCOPE_LABEL = "--scope-label";
@@ -44,6 +51,7 @@ record AgentSettings(
                 required(environment, "CLUSTER_NAME"),
                 required(environment, "POD_NAME"),
                 required(environment, "POD_UID"),
+                environment.getOrDefault(AgentContainer.OPERATOR_NAMESPACE, "siaga-system"),
                 engine,
                 URI.create("https://%s:%s"
                         .formatted(

@@ -56,6 +56,19 @@ final class ApiServer {
         return send(HttpRequest.newBuilder(address), timeout);
     }
 
+    String namespace() {
+        return namespace;
+    }
+
+    /** The public keys of ServiceAccounts' tokens, as a JSON Web Key Set. */
+    String signingKeys(Duration timeout) throws IOException, InterruptedException {
+        Reply reply = get(settings.apiServer().resolve("/openid/v1/jwks"), timeout);
+        if (!reply.succeeded()) {
+            throw new IOException("the API server answers HTTP " + reply.status());
+        }
+        return reply.body();
+    }
+
     /** A dry run: it changes nothing, and is judged like a real write. */
     Reply tryUpdate(URI address, JsonNode object, Duration timeout) throws IOException, InterruptedException {
         return send(
@@ -77,7 +90,8 @@ final class ApiServer {
     private Reply send(HttpRequest.Builder request, Duration timeout) throws IOException, InterruptedException {
         // The kubelet replaces the token from time to time.
         String token = Files.readString(settings.account().resolve("token")).strip();
-        request.headers("User-Agent", "siaga-agent", "Accept", "application/json", "Authorization", "Bearer " + token);
+        request.headers(
+                "User-Agent", "siaga-agent", "Accept", "application/json, */*", "Authorization", "Bearer " + token);
         // The request's own timeout would end with the headers of the answer.
         Future<HttpResponse<String>> answer = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
         try {

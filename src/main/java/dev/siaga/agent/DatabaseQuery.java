@@ -5,7 +5,6 @@ import dev.siaga.adapter.wire.Fields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /** Asks PostgreSQL for what {@code DatabaseStatus} holds. One thread uses it at a time. */
 final class DatabaseQuery {
@@ -28,7 +27,14 @@ final class DatabaseQuery {
               'historyTimeline', ('x' || left(history, 8))::bit(32)::bigint,
               'oldestWal', (('x' || left(oldest, 8))::bit(32)::bigint << 32)
                 + ('x' || right(oldest, 8))::bit(32)::bigint * pg_size_bytes(current_setting('wal_segment_size')),
-              'synchronousCommit', current_setting('synchronous_commit'),
+              'synchronousCommit', coalesce(
+                (SELECT min(split_part(line, '=', 2)) FROM pg_db_role_setting, unnest(setconfig) line
+                 WHERE setrole = 0 AND line ~* '^synchronous_commit=(off|false|no|0|local|remote_write)$'),
+                current_setting('synchronous_commit')),
+              'slots', (SELECT json_agg(json_build_object('name', slot_name, 'type', slot_type, 'active', active,
+                                                          'walStatus', wal_status, 'restart', restart_lsn - '0/0'))
+                        FROM pg_replication_slots),
+              'pendingRestart', (SELECT json_agg(name) FROM pg_settings WHERE pending_restart),
               'synchronousStandbyNames', current_setting('synchronous_standby_names'),
               'senders', (SELECT json_agg(json_build_object('name', application_name, 'streaming', state = 'streaming',
                                                             'synchronous', sync_state <> 'async'))
@@ -48,14 +54,16 @@ final class DatabaseQuery {
             FROM wal, now""";
 
     private final Path socket;
-    private Optional<LocalSession> session = Optional.empty();
+    private final KeptSession session;
 
     DatabaseQuery(Path socket) {
         this.socket = socket;
+        this.session = new KeptSession(socket);
     }
 
     ObjectNode ask() throws IOException {
-        ObjectNode status = (ObjectNode) Fields.tree(text().getBytes(StandardCharsets.UTF_8));
+        ObjectNode status =
+                (ObjectNode) Fields.tree(session.ask(STATUS).getFirst().getBytes(StandardCharsets.UTF_8));
         if (status.path("timeline").isNull()) {
             // SQL tells only the timeline of a standby's last restartpoint, which can be minutes old.
             try (var replication = new LocalSession(socket, true)) {
@@ -69,25 +77,7 @@ final class DatabaseQuery {
         return status;
     }
 
-    /** PostgreSQL may have ended a session that was kept, so a failure on that one gets a second try. */
-    private String text() throws IOException {
-        boolean kept = session.isPresent();
-        try {
-            if (!kept) {
-                session = Optional.of(new LocalSession(socket, false));
-            }
-            return session.get().ask(STATUS).getFirst();
-        } catch (IOException e) {
-            disconnect();
-            if (kept && !Thread.currentThread().isInterrupted()) {
-                return text();
-            }
-            throw e;
-        }
-    }
-
     void disconnect() {
-        session.ifPresent(LocalSession::close);
-        session = Optional.empty();
+        session.close();
     }
 }

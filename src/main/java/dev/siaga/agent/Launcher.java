@@ -40,6 +40,11 @@ final class Launcher {
         return programs.resolve("state");
     }
 
+    /** Where {@code socket-relay.py} offers the sessions of a PostgreSQL that Patroni runs. */
+    Path socket() {
+        return state().resolve("socket");
+    }
+
     void install() throws IOException {
         Files.setAttribute(Files.createDirectories(state()), "unix:mode", SHARED);
         String launcher = script("launcher.sh");
@@ -53,6 +58,7 @@ final class Launcher {
         for (Map.Entry<String, String> guard : GuardScripts.files().entrySet()) {
             install(guard.getKey(), guard.getValue());
         }
+        install("socket-relay.py", script("socket-relay.py"));
         install("patroni", script("patroni.sh"));
     }
 
@@ -81,6 +87,11 @@ final class Launcher {
                         report.group(3).equals("primary"),
                         Files.exists(state().resolve("promoting"))))
                 : Optional.empty();
+    }
+
+    /** Whether it has ever started PostgreSQL in this Pod. */
+    boolean launched() {
+        return Files.exists(state().resolve("watcher"));
     }
 
     /** Whether a start or a promotion has waited for a deadline since the last call. One thread calls it. */

@@ -13,14 +13,34 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A session with PostgreSQL through its Unix socket, with peer authentication and simple queries only. The operator's
- * client can't use such a socket without a native transport. An interrupt closes the session.
+ * A session with PostgreSQL through its Unix socket, with peer authentication and simple queries only.  An interrupt
+ * closes the session.
  */
 final class LocalSession implements AutoCloseable {
     private static final int PROTOCOL_3 = 3 << 16;
     private static final int LONGEST_MESSAGE = 1 << 20;
+
+    /** An error of PostgreSQL. Each field of its message begins with a letter and ends with a zero. */
+    static final class Refused extends IOException {
+        private static final long serialVersionUID = 1;
+        final String sqlState;
+
+        Refused(String fields) {
+            super(field(fields, "M"));
+            sqlState = field(fields, "C");
+        }
+
+        private static String field(String fields, String letter) {
+            return Stream.of(fields.split("\0"))
+                    .filter(field -> field.startsWith(letter))
+                    .map(field -> field.substring(1))
+                    .findFirst()
+                    .orElse("");
+        }
+    }
 
     private final SocketChannel channel;
     private final DataInputStream in;
@@ -45,6 +65,8 @@ final class LocalSession implements AutoCloseable {
                     "pg_catalog",
                     "idle_session_timeout",
                     "5s",
+                    "statement_timeout",
+                    "0",
                     "replication",
                     replication ? "database" : "false",
                     "",
@@ -94,13 +116,11 @@ final class LocalSession implements AutoCloseable {
                     return row;
                 }
                 case 'D' -> row = columns(ByteBuffer.wrap(body));
-                case 'E' ->
-                    throw new IOException(new String(body, StandardCharsets.UTF_8)
-                            .replace('\0', ' ')
-                            .strip());
+                case 'E' -> throw new Refused(new String(body, StandardCharsets.UTF_8));
                 case 'R' -> {
                     if (ByteBuffer.wrap(body).getInt() != 0) {
-                        throw new IOException("PostgreSQL asks for a password on its Unix socket");
+                        throw new IOException(
+                                "PostgreSQL asks for a password on its Unix socket: begin pg_hba with the line local all postgres peer");
                     }
                 }
                 default -> {} // notices, settings and descriptions of rows

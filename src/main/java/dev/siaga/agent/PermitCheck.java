@@ -60,10 +60,10 @@ final class PermitCheck {
     private final Deadline deadline;
     private final ApiServer api;
 
-    PermitCheck(AgentSettings settings, Deadline deadline) throws IOException {
+    PermitCheck(AgentSettings settings, ApiServer api, Deadline deadline) {
         this.settings = settings;
         this.deadline = deadline;
-        this.api = new ApiServer(settings);
+        this.api = api;
     }
 
     /** Updates the deadline by the verdict. Without a verdict it leaves the deadline alone, and returns why. */

@@ -5,35 +5,29 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.agent.AgentStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Writes what {@code AgentStatus} reads of an instance of CloudNativePG. */
 final class StatusReport {
-    /** Shorter than the operator waits, so that it can tell a frozen PostgreSQL from a silent agent. */
-    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
 
     private final AgentSettings.CloudNativePg settings;
     private final PodProcesses processes;
     private final Launcher launcher;
     private final Deadline deadline;
-    private final SharedQuery<ObjectNode> queries;
-    private final ChangeLog failures = new ChangeLog();
+    private final LocalDatabase postgres;
     private volatile Optional<ObjectNode> lastAnswer = Optional.empty();
 
-    StatusReport(AgentSettings.CloudNativePg settings, PodProcesses processes, Launcher launcher, Deadline deadline) {
+    StatusReport(
+            AgentSettings.CloudNativePg settings,
+            PodProcesses processes,
+            Launcher launcher,
+            Deadline deadline,
+            LocalDatabase postgres) {
         this.settings = settings;
         this.processes = processes;
         this.launcher = launcher;
         this.deadline = deadline;
-        var query = new DatabaseQuery(settings.socket());
-        this.queries = new SharedQuery<>(query::ask, query::disconnect);
-        Thread.ofPlatform().daemon().name("query").start(queries::work);
+        this.postgres = postgres;
     }
 
     /** The deadline is read first, and the files last: then no promotion slips between what is reported. */
@@ -73,7 +67,7 @@ final class StatusReport {
         boolean ready =
                 postmaster().filter(found -> found.status().equals("ready")).isPresent();
         if (!ready) {
-            queries.disconnect();
+            postgres.disconnect();
         }
         return ready;
     }
@@ -97,17 +91,10 @@ final class StatusReport {
     }
 
     private Optional<ObjectNode> ask() throws InterruptedException {
-        Future<ObjectNode> answer = queries.ask();
         try {
-            ObjectNode database = answer.get(QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            failures.say("PostgreSQL answers.");
-            return Optional.of(database);
-        } catch (ExecutionException e) {
-            failures.say("PostgreSQL can't be queried: " + e.getCause().getMessage());
-        } catch (TimeoutException | CancellationException _) {
-            answer.cancel(true);
-            failures.say("PostgreSQL doesn't answer in time.");
+            return Optional.of(postgres.status());
+        } catch (IOException _) {
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 }

@@ -16,22 +16,31 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Answers one GET on each connection. When it has too many, the address with the most loses its oldest, so that no
+ * Answers one request without a body on each connection. When it has too many, the address with the most loses its oldest, so that no
  * caller can shut out the operator or the kubelet. The JDK's server can only refuse everybody alike.
  */
 final class StatusServer {
     static final int MOST_CONNECTIONS = 64;
-    private static final int LONGEST_REQUEST = 4096;
+    private static final int LONGEST_REQUEST = 8192;
+    private static final Pattern LINE = Pattern.compile("((?:GET|POST) \\S+) HTTP/");
+    private static final Pattern TOKEN = Pattern.compile("(?im)^authorization: *bearer +(\\S+)");
     private static final int END_OF_REQUEST = 0x0d0a0d0a;
     private static final Duration IDLE = Duration.ofSeconds(5);
 
     record Reply(int status, String json) {}
 
+    /**
+     * @param line the method, a blank, and the path with its query
+     * @param token the bearer token, or an empty text
+     */
+    record Request(String line, String token) {}
+
     interface Handler {
-        /** @param target the path with its query */
-        Reply get(String target) throws IOException, InterruptedException;
+        Reply answer(Request request) throws IOException, InterruptedException;
     }
 
     private final ServerSocket listener;
@@ -71,9 +80,9 @@ final class StatusServer {
     private void answer(Socket connection) {
         try (connection) {
             connection.setSoTimeout(Math.toIntExact(IDLE.toMillis()));
-            Optional<String> target = target(new BufferedInputStream(connection.getInputStream(), LONGEST_REQUEST));
-            Reply reply = target.isPresent()
-                    ? handler.get(target.get())
+            Optional<Request> request = read(new BufferedInputStream(connection.getInputStream(), LONGEST_REQUEST));
+            Reply reply = request.isPresent()
+                    ? handler.answer(request.get())
                     : new Reply(HttpURLConnection.HTTP_BAD_REQUEST, "{}");
             String head =
                     "HTTP/1.1 %d \r\nContent-Type: application/json\r\nContent-Length: %d\r\nConnection: close\r\n\r\n"
@@ -84,8 +93,8 @@ final class StatusServer {
         }
     }
 
-    /** Empty unless it is a whole GET. */
-    private static Optional<String> target(InputStream in) throws IOException {
+    /** Empty unless it is a whole GET or POST. */
+    private static Optional<Request> read(InputStream in) throws IOException {
         var request = new StringBuilder();
         for (int lastFour = 0; lastFour != END_OF_REQUEST; ) {
             int next = in.read();
@@ -95,7 +104,10 @@ final class StatusServer {
             request.append((char) next);
             lastFour = (lastFour << Byte.SIZE) | next;
         }
-        String[] words = request.toString().split(" ", 3);
-        return words.length == 3 && words[0].equals("GET") ? Optional.of(words[1]) : Optional.empty();
+        Matcher line = LINE.matcher(request);
+        Matcher token = TOKEN.matcher(request);
+        return line.lookingAt()
+                ? Optional.of(new Request(line.group(1), token.find() ? token.group(1) : ""))
+                : Optional.empty();
     }
 }

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
-import io.fabric8.kubernetes.api.model.LifecycleBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeSpec;
@@ -131,12 +130,7 @@ final class CachedFields {
                                 .build())
                         .orElse(null))
                 .withEnv(ApiRoad.telling(whole.getEnv()))
-                .withLivenessProbe(whole.getLivenessProbe())
-                .withLifecycle(Optional.ofNullable(whole.getLifecycle())
-                        .map(all -> new LifecycleBuilder()
-                                .withPreStop(all.getPreStop())
-                                .build())
-                        .orElse(null))
+                .withImage(whole.getImage())
                 .build();
     }
 

@@ -76,8 +76,7 @@ final class ClusterObjects {
                 UnaryOperator.identity(),
                 Known.seen(Optional.empty()),
                 "set spec.affinity.podAntiAffinityType of the Cluster to required",
-                "in a standby city, make a Cluster of another name from the primary, and name that in the CityCluster before you apply the policy",
-                true);
+                "in a standby city, make a Cluster of another name from the primary, and name that in the CityCluster before you apply the policy");
     }
 
     static Facts.CloudNativePg facts(Cluster cluster, LocalCity city, Estate estate, City self) {

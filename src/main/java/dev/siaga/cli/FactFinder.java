@@ -100,7 +100,6 @@ final class FactFinder {
                 city,
                 usable.estate().timing(),
                 usable.estate().commits().synchronous(),
-                local.postgresSecret().isPresent(),
                 owner,
                 known(() -> operator(operators)),
                 known(() -> rights.facts(local.cloudNativePg())),
@@ -186,7 +185,7 @@ final class FactFinder {
         List<Facts.Credentials> all = new ArrayList<>();
         local.credentialsSecret().ifPresent(name -> all.add(secret(rights, name, "username", "password")));
         local.caSecret().ifPresent(name -> all.add(secret(rights, name, "ca.crt")));
-        local.postgresSecret().ifPresent(name -> all.add(secret(rights, name, "username", "password")));
+
         return all;
     }
 

@@ -20,19 +20,20 @@ final class InitAgent {
     private static final int PATRONI_PORT = 8008;
 
     private static final String ADVICE = """
-            # Written by kubectl siaga init. It adds the fencing agent and the guard scripts to the database's Pods (docs/split-brain.md).
+            # Written by kubectl siaga init. It adds the fencing agent and the guard scripts to the database's Pods (docs/agent.md).
             # The members restart, one after the other. Patch the standby cities first. With GitOps, merge it into the manifest. Otherwise:
             """;
 
     private InitAgent() {}
 
-    static String patch(Cluster cluster, Optional<String> scope, String operators) {
+    static String patch(Cluster cluster, Optional<String> scope, String operators, Optional<String> image) {
         FoundPatroni found = PatroniSearch.in(cluster, scope);
         HasMetadata configuration =
                 PatroniStore.configuration(found.scope(), cluster::find).orElseThrow();
         refuseOwnPrograms(configuration);
         var patch = new AgentPatch(
-                FoundCluster.agentImage(FoundCluster.image(cluster, operators), operators),
+                FoundCluster.agentImage(image.or(() -> FoundCluster.image(cluster, operators)), operators),
+                operators,
                 configuration instanceof Endpoints,
                 found.scopeLabel());
         return switch (found.maker()) {
@@ -41,7 +42,7 @@ final class InitAgent {
             case PERCONA -> ofResource(cluster, found, patch::ofPercona);
             case CRUNCHY, STACKGRES ->
                 throw new Problem(
-                        "the fencing agent can't be added to the Pods of %s's operator: go on without it, and Patroni's timeouts then set the fence grace"
+                        "the fencing agent can't be added to the Pods of %s's operator: go on without it, as docs/adopt.md says"
                                 .formatted(found.maker().word()));
         };
     }
@@ -53,7 +54,7 @@ final class InitAgent {
                 .forEachEntry((program, path) -> {
                     if (!path.asText().contains("guard-rewind")) {
                         throw new Problem(
-                                "Patroni's configuration sets postgresql.bin_name.%s, and the patch would override it: remove that setting, or go on without the fencing agent"
+                                "Patroni's configuration sets postgresql.bin_name.%s, and the patch would override it: remove that setting first"
                                         .formatted(Words.printable(program)));
                     }
                 });
@@ -89,7 +90,7 @@ final class InitAgent {
                 .map(owner -> "statefulset " + owner.getName())
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "the member %s belongs to no StatefulSet: add the agent by hand, as config/samples/complete/agent does"
+                        "the member %s belongs to no StatefulSet: add the agent by hand, as the StatefulSet of config/samples/complete has it"
                                 .formatted(pod.getMetadata().getName())));
     }
 

@@ -134,7 +134,7 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
 
     private String podPatch(FoundCluster own) {
         String image = FoundCluster.agentImage(own.image(), operators);
-        JsonNode agent = json(AgentSidecar.patch(image, CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT));
+        JsonNode agent = json(AgentSidecar.patch(image, operators, CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT));
         ArrayNode steps = JsonNodeFactory.instance.arrayNode();
         // The steps of an earlier run go, so that this also upgrades the agent.
         json(own.document()

@@ -68,6 +68,13 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
     private Optional<String> patchFor = Optional.empty();
 
     @Option(
+            names = "--agent-image",
+            paramLabel = "IMAGE",
+            description =
+                    "With --cluster-patch for Patroni: the image of Siaga that the agent runs. By default it is the operator's. Name the new one to add the agent before an upgrade.")
+    private Optional<String> agentImage = Optional.empty();
+
+    @Option(
             names = "--to",
             paramLabel = "FILE",
             description = "Write into this file, which must not exist yet, instead of to standard output.")
@@ -122,6 +129,9 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
         if (named.isPresent()) {
             throw new Problem("--profile is only for Patroni: leave it out for CloudNativePG");
         }
+        if (agentImage.isPresent()) {
+            throw new Problem("--agent-image is only for Patroni: with CloudNativePG, upgrade the operators first");
+        }
         var init = new InitCloudNativePg(estate, names, found.byCity(), operators);
         write(patchFor.map(init::patch).orElseGet(() -> init.manifests(witness, found.notes())));
         return 0;
@@ -131,8 +141,8 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
         if (!contexts.containsKey(city)) {
             throw new Problem("--cluster-patch must name one of the cities: " + String.join(", ", contexts.keySet()));
         }
-        Search<String> patch =
-                search(Map.of(city, contexts.get(city)), cluster -> InitAgent.patch(cluster, scope, operators));
+        Search<String> patch = search(
+                Map.of(city, contexts.get(city)), cluster -> InitAgent.patch(cluster, scope, operators, agentImage));
         return Optional.ofNullable(patch.byCity().get(city))
                 .orElseThrow(() -> new Problem(Stream.concat(
                                 patch.notes().stream(),

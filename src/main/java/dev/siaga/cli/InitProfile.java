@@ -22,7 +22,7 @@ record InitProfile(Kind kind, String why) {
     private static final Duration LONGEST_ROUND_TRIP = Duration.ofMillis(250);
 
     private static final String AGENT =
-            "With the fencing agent, a failover doesn't wait for Patroni's timeouts: run init with --cluster-patch=CITY (docs/agent.md).";
+            "An automatic failover needs the fencing agent in every member: run init with --cluster-patch=CITY (docs/agent.md).";
 
     private static final Map<String, String> PROVIDER_BY_VERSION =
             Map.of("-eks-", "EKS", "-gke.", "GKE", "-aliyun", "ACK", "+IKS", "IKS");
@@ -105,8 +105,6 @@ record InitProfile(Kind kind, String why) {
                 "The primary stops if its API server pauses for 3 s, or the quorum for 4 s. If that can happen, run init with --profile standard.",
                 "These settings belong to the fast profile (docs/failover-time.md):",
                 "  PostgreSQL: wal_retrieve_retry_interval=200ms wal_receiver_timeout=5s wal_sender_timeout=5s",
-                "  livenessProbe of Patroni: {periodSeconds: 1, timeoutSeconds: 2, failureThreshold: 3, terminationGracePeriodSeconds: 1}",
-                "  guard-promotion.py: --after 7",
                 "  libpq: connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=2 keepalives_interval=1 target_session_attrs=read-write",
                 "  JDBC: connectTimeout=1&socketTimeout=3&tcpKeepAlive=true&targetServerType=primary, if no query takes 3 s",
                 AGENT);

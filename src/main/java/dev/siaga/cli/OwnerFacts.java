@@ -34,8 +34,7 @@ final class OwnerFacts {
                 FactFinder.known(() -> OwnersResource.of(cluster, maker, city.scope())
                         .flatMap(resource -> missing(cluster, city, maker, resource, policy, slots))),
                 maker.apart(),
-                maker.renames(),
-                maker.probes());
+                maker.renames());
     }
 
     private static Optional<String> missing(

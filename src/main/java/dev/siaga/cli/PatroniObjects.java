@@ -5,6 +5,7 @@ import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.PatroniFence;
+import dev.siaga.adapter.patroni.Upkeep;
 import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.city.Membership;
@@ -62,12 +63,13 @@ final class PatroniObjects {
             JsonNode postgresql = tree.path("postgresql");
             return new Facts.Settings(
                     PatroniFence.timing(config.ttl(), config.loopWait(), config.retryTimeout()),
-                    config.failsafeMode(),
+                    config.outlivesItsLock(),
                     config.paused(),
                     config.awaited().overwritten(),
                     on(postgresql.path("use_pg_rewind")),
                     failedRewind(json, postgresql),
                     on(postgresql.path("parameters").path("wal_log_hints")),
+                    Upkeep.namesRemovedHook(tree),
                     SlotFacts.of(tree));
         } catch (MalformedAnswer e) {
             throw new Problem("Patroni's configuration can't be read: " + e.getMessage());

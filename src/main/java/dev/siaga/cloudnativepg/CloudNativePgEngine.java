@@ -3,6 +3,7 @@ package dev.siaga.cloudnativepg;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Order;
+import dev.siaga.engine.SwitchoverCheckpoint;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Check;
@@ -30,13 +31,18 @@ public class CloudNativePgEngine implements Engine {
     private final ClusterOrders orders;
     private final List<Check> checks;
 
-    public CloudNativePgEngine(Clusters clusters, Instances instances, ClusterPoller poller, ClusterCloning cloning) {
+    public CloudNativePgEngine(
+            Clusters clusters,
+            Instances instances,
+            ClusterPoller poller,
+            ClusterCloning cloning,
+            SwitchoverCheckpoint checkpoint) {
         this.clusters = clusters;
         this.instances = instances;
         this.poller = poller;
         this.cloning = cloning;
         var check = new ChangeCheck(clusters);
-        this.orders = new ClusterOrders(clusters, instances, poller, cloning, check);
+        this.orders = new ClusterOrders(clusters, instances, poller, cloning, check, checkpoint);
         this.checks = List.of(new Check("asking whether the Cluster can be changed", check::due, check::attempt));
     }
 

@@ -6,6 +6,7 @@ import dev.siaga.adapter.cloudnativepg.ClusterChange;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.city.Containers;
 import dev.siaga.engine.Order;
+import dev.siaga.engine.SwitchoverCheckpoint;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.operator.Refusal;
@@ -26,7 +27,12 @@ import java.util.function.Predicate;
 
 /** Carries out orders through the Cluster, its Lease and its Pods. */
 record ClusterOrders(
-        Clusters clusters, Instances instances, ClusterPoller poller, ClusterCloning cloning, ChangeCheck check) {
+        Clusters clusters,
+        Instances instances,
+        ClusterPoller poller,
+        ClusterCloning cloning,
+        ChangeCheck check,
+        SwitchoverCheckpoint checkpoint) {
     /** An instance manager applies a change within a moment. Writes wait for that, so the next decision isn't waited for. */
     private static final int TRIES = 10;
 
@@ -84,7 +90,7 @@ record ClusterOrders(
                 onlyPermitted(estate).flatMap(member -> with(city, cluster -> retarget(estate, cluster, member)));
             case Order.StopPrimary _ -> Optional.empty(); // the agent asks every second
             case Order.ConfirmSyncStandbyNames _ -> Optional.empty(); // each poll does that
-            case Order.Checkpoint _ -> Optional.empty(); // Siaga has no login here
+            case Order.Checkpoint _ -> checkpoint.advance(estate, instances.pods(city));
             case Order.CloseWrites _, Order.OpenWrites _, Order.AllowRewind _ ->
                 Optional.of("CloudNativePG can't do that");
         };

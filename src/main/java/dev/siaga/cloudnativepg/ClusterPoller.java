@@ -7,7 +7,6 @@ import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.adapter.cloudnativepg.ClusterRequirements;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.city.CityNodes;
-import dev.siaga.engine.MemberProbes;
 import dev.siaga.engine.Polls;
 import dev.siaga.estate.AgentTracker;
 import dev.siaga.estate.AgentTracker.MemberPod;
@@ -74,21 +73,20 @@ public class ClusterPoller {
         if (!estate.members().finishPoll(number)) {
             return;
         }
-        List<Member> members = members(estate, cluster, reports);
+
         Duration skew = reports.stream().map(InstanceReport::skew).reduce(Duration.ZERO, Longer::of);
         Optional<Observation.Settings> settings = cluster.map(known -> settings(estate, known, reports, skew));
         Optional<InstanceReport> primary =
                 reports.stream().filter(report -> report.member().writes()).findFirst();
         Optional<DatabaseStatus> written = primary.flatMap(InstanceReport::database);
+        primary.ifPresent(report ->
+                estate.members().stall().reported(report.member().name(), written.flatMap(DatabaseStatus::stall)));
+        List<Member> members = members(estate, cluster, reports);
 
         written.ifPresent(database ->
                 estate.replication().commits().polled(primary.get().member().name(), database.commits()));
         cluster.ifPresent(known -> promoting.of(estate).set(known.promoting()));
         estate.timeline().began(written.flatMap(DatabaseStatus::beginning));
-        estate.members()
-                .probed(pods.get().stream()
-                        .map(pod -> MemberProbes.of(pod, AgentStatus.PORT))
-                        .toList());
         settings.ifPresent(known -> estate.health()
                 .engineFault(
                         agentFault(estate, cluster.get(), pods.get(), known)
@@ -120,9 +118,9 @@ public class ClusterPoller {
                             status -> agents.answered(pod, status.fence(), status.unguarded(), estate.permit(), timing),
                             () -> agents.silent(
                                     pod,
-                                    report.member() instanceof Member.Silent silent ? silent.why() : "its Pod is down",
-                                    estate.permit(),
-                                    timing));
+                                    report.member() instanceof Member.Silent silent
+                                            ? silent.why()
+                                            : "its Pod is down"));
         }
     }
 
@@ -198,8 +196,9 @@ public class ClusterPoller {
     }
 
     private List<Member> members(EstateState estate, Optional<ClusterState> cluster, List<InstanceReport> reports) {
-        List<Member> members =
-                new ArrayList<>(reports.stream().map(InstanceReport::member).toList());
+        List<Member> members = new ArrayList<>(reports.stream()
+                .map(report -> Polls.unlessStalled(estate, report.member()))
+                .toList());
         if (members.isEmpty() && cluster.filter(ClusterState::empty).isPresent()) {
             members.add(new Member.Empty(cluster.get().name()));
         }

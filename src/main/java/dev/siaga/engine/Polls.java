@@ -3,6 +3,7 @@ package dev.siaga.engine;
 import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.estate.AgentTracker.MemberPod;
 import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.eligibility.OlderData;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Lsn;
@@ -12,12 +13,14 @@ import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.Longer;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What each engine makes of its members' answers in the same way. */
 public final class Polls {
@@ -69,7 +72,24 @@ public final class Polls {
                 : Optional.empty();
     }
 
+    public static Member unlessStalled(EstateState estate, Member polled) {
+        return estate.members().stall().judged(polled, estate.estate().timing().databaseDownAfter());
+    }
+
+    public static Optional<Pod> primaryWithAgent(EstateView estate, Optional<List<Pod>> members) {
+        return estate.observation()
+                .running(Member.Role.PRIMARY)
+                .flatMap(primary -> members.orElse(List.of()).stream()
+                        .filter(pod -> pod.getMetadata().getName().equals(primary.name()) && AgentClient.hasAgent(pod))
+                        .findFirst());
+    }
+
     public static MemberPod memberPod(Pod pod) {
-        return new MemberPod(pod.getMetadata().getName(), pod.getMetadata().getUid(), AgentClient.hasAgent(pod));
+        List<String> images = Stream.ofNullable(pod.getSpec())
+                .flatMap(spec -> Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream()))
+                .map(Container::getImage)
+                .toList();
+        return new MemberPod(
+                pod.getMetadata().getName(), pod.getMetadata().getUid(), AgentClient.hasAgent(pod), images);
     }
 }

@@ -8,73 +8,77 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which of the city's members were shown to be guarded. A Pod stays guarded while its agent is silent, because the
- * launcher stops the primary without the agent.
+ * Which of the city's members were shown to be guarded. That takes two facts: its agent has a deadline, and its images
+ * run PostgreSQL under the launcher. A Pod stays guarded while its agent is silent, because the launcher stops the
+ * primary without the agent.
  */
 public final class AgentTracker {
     /** A member's Pod. Its successor has the same name and another uid. */
-    public record MemberPod(String name, String uid, boolean hasAgent) {}
+    public record MemberPod(String name, String uid, boolean hasAgent, List<String> images) {}
 
     private Map<String, MemberPod> pods = Map.of();
     private List<Member> members = List.of();
 
     /**
-     * By the Pod's uid: the permit's length at that time, or nothing before the adoption. An agent may hold a deadline of
-     * an earlier, longer permit, so each must be verified again when this changes.
+     * By the Pod's uid: the permit's length when its agent showed a deadline, or nothing before the adoption. An agent may
+     * hold a deadline of an earlier, longer permit, so each must be asked again when this changes.
      */
-    private final Map<String, Optional<Duration>> verified = new HashMap<>();
+    private final Map<String, Optional<Duration>> deadlines = new HashMap<>();
 
-    private final Map<String, AgentFence> doubts = new HashMap<>();
+    /** Any Pod with these images counts, so that the restart of one doesn't break the fence. */
+    private final Set<List<String>> launching = new HashSet<>();
+
+    private final Map<String, AgentFence> faults = new HashMap<>();
+    private final Map<String, String> silences = new HashMap<>();
 
     /** @param seen what the same poll has shown, also of Pods that have vanished */
     public synchronized void polled(List<MemberPod> listed, List<Member> seen) {
         pods = listed.stream().collect(Collectors.toMap(MemberPod::name, pod -> pod));
         members = seen;
         List<String> uids = listed.stream().map(MemberPod::uid).toList();
-        verified.keySet().retainAll(uids);
-        doubts.keySet().retainAll(uids);
+        deadlines.keySet().retainAll(uids);
+        faults.keySet().retainAll(uids);
+        silences.keySet().retainAll(uids);
     }
 
-    /** @param runs whether its PostgreSQL is known to run */
+    /** @param runs whether a PostgreSQL that must have a watcher is known to run */
     public synchronized void answered(MemberPod pod, FenceStatus status, boolean runs, Permit permit, Timing timing) {
-        Optional<AgentFence> doubt = doubt(pod, status, runs, permit, timing);
-        doubts.compute(pod.uid(), (_, _) -> doubt.orElse(null));
-        if (doubt.isPresent()) {
-            verified.remove(pod.uid());
-        } else if (status.watched() || verified.containsKey(pod.uid())) {
-            verified.put(pod.uid(), length(permit, timing));
+        silences.remove(pod.uid());
+        deadlines.put(pod.uid(), length(permit, timing));
+        if (status.watched()) {
+            launching.add(pod.images());
         }
-    }
-
-    public synchronized void silent(MemberPod pod, String why, Permit permit, Timing timing) {
-        verified.computeIfPresent(pod.uid(), (_, then) -> then.equals(length(permit, timing)) ? then : null);
-        doubts.putIfAbsent(
-                pod.uid(),
-                new AgentFence.Unverified("the fencing agent of %s doesn't answer on port %d (%s)"
-                        .formatted(pod.name(), AgentStatus.PORT, why)));
-    }
-
-    private static Optional<AgentFence> doubt(
-            MemberPod pod, FenceStatus status, boolean runs, Permit permit, Timing timing) {
-        if (permit instanceof Permit.Absent
-                || status.remaining()
-                        .filter(left -> left.compareTo(timing.lease()) <= 0)
-                        .isPresent()) {
-            return runs && !status.watched()
-                    ? Optional.of(new AgentFence.Unguarded(
+        boolean limited = status.remaining()
+                .filter(left -> left.compareTo(timing.lease()) <= 0)
+                .isPresent();
+        // A PostgreSQL that ran without the launcher would start without it again.
+        if (!status.watched() && (runs || faults.get(pod.uid()) instanceof AgentFence.Unguarded)) {
+            faults.put(
+                    pod.uid(),
+                    new AgentFence.Unguarded(
                             "PostgreSQL runs without Siaga's launcher in %s: use an image that has /usr/local/sbin first on its PATH, and restart that Pod"
-                                    .formatted(pod.name())))
-                    : Optional.empty();
+                                    .formatted(pod.name())));
+        } else if (!limited && !(permit instanceof Permit.Absent)) {
+            faults.put(
+                    pod.uid(),
+                    new AgentFence.Unverified(
+                            "the fencing agent of %s has no deadline that ends with the permit: if this lasts, read its log, and upgrade it"
+                                    .formatted(pod.name())));
+        } else {
+            faults.remove(pod.uid());
         }
-        return Optional.of(new AgentFence.Unverified(
-                "the fencing agent of %s has no deadline that ends with the permit: if this lasts, read its log, and upgrade it"
-                        .formatted(pod.name())));
+    }
+
+    public synchronized void silent(MemberPod pod, String why) {
+        silences.put(pod.uid(), why);
     }
 
     private static Optional<Duration> length(Permit permit, Timing timing) {
@@ -86,34 +90,73 @@ public final class AgentTracker {
         return pods.values().stream().anyMatch(MemberPod::hasAgent);
     }
 
+    /** Whether every agent has answered its last request. */
+    public synchronized boolean allAnswer() {
+        return silences.isEmpty() && deadlines.size() == pods.size();
+    }
+
     synchronized AgentFence fence(Permit permit, Timing timing) {
         if (pods.isEmpty()) {
-            return new AgentFence.Unguarded("no member of this city is known");
+            return new AgentFence.Unchecked("no member of this city is known");
         }
+        Optional<Duration> length = length(permit, timing);
         AgentFence worst = new AgentFence.Guarded();
         for (Member member : members) {
-            Optional<AgentFence> fault = fault(member, length(permit, timing));
-            if (fault.filter(AgentFence.Unguarded.class::isInstance).isPresent()) {
-                return fault.get();
-            }
-            worst = fault.orElse(worst);
+            AgentFence one = of(member, length);
+            worst = gravity(one) > gravity(worst) ? one : worst;
         }
         return worst;
     }
 
-    private Optional<AgentFence> fault(Member member, Optional<Duration> length) {
-        Optional<MemberPod> pod = Optional.ofNullable(pods.get(member.name()));
-        if (pod.filter(known -> !known.hasAgent()).isPresent()) {
-            return Optional.of(new AgentFence.Unguarded(
-                    member.name() + " has no fencing agent: add it with kubectl siaga init --cluster-patch"));
+    private static int gravity(AgentFence fence) {
+        return switch (fence) {
+            case AgentFence.Guarded _ -> 0;
+            case AgentFence.Unchecked _ -> 1;
+            case AgentFence.Unverified _ -> 2;
+            case AgentFence.Unguarded _ -> 3;
+        };
+    }
+
+    private AgentFence of(Member member, Optional<Duration> length) {
+        MemberPod pod = pods.get(member.name());
+        if (pod == null) {
+            return deleted(member);
         }
-        if (cannotLeadSoon(member)
-                || pod.filter(known -> length.equals(verified.get(known.uid()))).isPresent()) {
-            return Optional.empty();
+        if (!pod.hasAgent()) {
+            return new AgentFence.Unguarded(
+                    member.name() + " has no fencing agent: add it with kubectl siaga init --cluster-patch");
         }
-        return pod.map(known -> doubts.get(known.uid()))
-                .or(() -> Optional.of(
-                        new AgentFence.Unverified(member.name() + " hasn't been seen to run under the launcher")));
+        if (cannotLeadSoon(member)) {
+            return new AgentFence.Guarded();
+        }
+        return Optional.ofNullable(faults.get(pod.uid())).orElseGet(() -> withoutKnownFault(member, pod, length));
+    }
+
+    /** What may still run of a deleted Pod is as it was, so the city's last record stands. */
+    private static AgentFence deleted(Member member) {
+        return cannotLeadSoon(member)
+                ? new AgentFence.Guarded()
+                : new AgentFence.Unchecked(member.name() + " can't be asked any more");
+    }
+
+    private AgentFence withoutKnownFault(Member member, MemberPod pod, Optional<Duration> length) {
+        boolean answered = deadlines.containsKey(pod.uid());
+        // A member on a dead Node can't be asked. When it is back, its agent reaches the API server as soon as it does.
+        boolean limited = answered ? deadlines.get(pod.uid()).equals(length) : member instanceof Member.Silent;
+        if (limited && launching.contains(pod.images())) {
+            return new AgentFence.Guarded();
+        }
+        if (silences.containsKey(pod.uid())) {
+            return new AgentFence.Unverified("the fencing agent of %s doesn't answer on port %d (%s)"
+                    .formatted(pod.name(), AgentStatus.PORT, silences.get(pod.uid())));
+        }
+        if (!answered) {
+            return new AgentFence.Unchecked("the fencing agent of %s hasn't been asked yet".formatted(pod.name()));
+        }
+        return new AgentFence.Unverified(
+                limited
+                        ? pod.name() + " hasn't been seen to run under the launcher"
+                        : "the fencing agent of %s hasn't shown a deadline for this permit yet".formatted(pod.name()));
     }
 
     /** It must first get its data, or start its container, and a poll sees it running as a standby before it can lead. */

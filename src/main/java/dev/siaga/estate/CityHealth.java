@@ -72,18 +72,16 @@ public final class CityHealth implements EstateView.Health {
         maker = seen.or(() -> maker);
     }
 
-    /** Why Patroni's configuration, or its PostgreSQL operator, breaks this city's fence, with the remedy. */
+    boolean fencedByPatroni() {
+        return maker.filter(Maker::fencedByPatroni).isPresent();
+    }
+
+    /** Why this city may not be promoted with Patroni's configuration, or its PostgreSQL operator, with the remedy. */
     Optional<String> unsound(Optional<Observation.Settings> patroni, Timing timing, boolean agents) {
         Maker known = maker.orElse(Maker.NONE);
         return known.refusal()
                 .or(() ->
                         patroni.flatMap(settings -> PatroniFence.fault(settings, timing, known.place("ttl"), agents)));
-    }
-
-    /** Why Patroni may not stop a primary with this configuration, with the remedy. */
-    Optional<String> failsToStop(Observation.Settings patroni, Timing timing, boolean agents) {
-        return PatroniFence.failsToStop(
-                patroni, timing, maker.orElse(Maker.NONE).place("ttl"), agents);
     }
 
     /**

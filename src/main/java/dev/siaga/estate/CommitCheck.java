@@ -11,8 +11,8 @@ import java.util.OptionalLong;
 
 /**
  * Whether the own city's primary makes commits wait as Patroni's configuration says. {@code ALTER SYSTEM} overrides that
- * configuration, so only PostgreSQL's answers count: the standbys' {@code sync_state}, and its settings if Siaga may
- * log in.
+ * configuration, so only PostgreSQL's answers count: the standbys' {@code sync_state}, and its settings if it has
+ * an agent.
  */
 public final class CommitCheck {
     /** A standby that has just connected is shown as asynchronous until its first reply. */
@@ -49,16 +49,14 @@ public final class CommitCheck {
     }
 
     /**
-     * @param logsIn whether the CityCluster names a login for PostgreSQL
+     * @param hasAgent whether an agent reads the settings from PostgreSQL
      * @param reload within which PostgreSQL has read a change of the configuration
      */
-    synchronized void seen(Observation looked, boolean logsIn, Duration reload) {
+    synchronized void seen(Observation looked, boolean hasAgent, Duration reload) {
         Optional<Member.Running> primary = looked.running(Member.Role.PRIMARY);
         Optional<Observation.SyncStandbyNames> configured = looked.settings().map(Observation.Settings::awaited);
         configured.ifPresent(this::configured);
-        if (!logsIn
-                || names.flatMap(known -> known).isEmpty()
-                || primary.filter(now -> !now.name().equals(polledMember)).isPresent()) {
+        if (!hasAgent || primary.filter(now -> !now.name().equals(polledMember)).isPresent()) {
             answer = Optional.empty();
             settings = Optional.empty();
         }
@@ -74,7 +72,7 @@ public final class CommitCheck {
         boolean differs = otherNames.isPresent() && changedAt.isEmpty();
         differsSince = differs ? OptionalLong.of(differsSince.orElse(clock.nanoTime())) : OptionalLong.empty();
         notWaiting = switchedOff.or(() -> otherNames.filter(_ -> lasted(differsSince, CONFIRMED_AFTER)));
-        agrees = switchedOff.isEmpty() && !differs && (!logsIn || answer.isPresent());
+        agrees = switchedOff.isEmpty() && !differs && (!hasAgent || answer.isPresent());
     }
 
     private void configured(Observation.SyncStandbyNames now) {
@@ -89,10 +87,12 @@ public final class CommitCheck {
     }
 
     private Optional<String> switchedOff(Member.Running primary, Observation.SyncStandbyNames configured) {
-        return settings.map(CommitSettings.Read::synchronousCommit)
+        return settings.filter(_ -> configured.names().isPresent())
+                .map(CommitSettings.Read::synchronousCommit)
                 .or(configured::synchronousCommit)
                 .filter(CommitSettings::belowOn)
-                .map(value -> "synchronous_commit is %s on %s: set it to on".formatted(value.strip(), primary.name()));
+                .map(value -> "synchronous_commit is %s on %s: set it to on, also where ALTER DATABASE has set it"
+                        .formatted(value.strip(), primary.name()));
     }
 
     private Optional<String> otherNames(Member.Running primary, Observation.SyncStandbyNames configured) {
@@ -121,7 +121,12 @@ public final class CommitCheck {
 
     /** Whether PostgreSQL has just answered by SQL that commits wait. Patroni shows that only while a standby streams. */
     public synchronized boolean confirmedBySql() {
-        return agrees && answer.filter(CommitSettings.Read.class::isInstance).isPresent();
+        return agrees && names.flatMap(known -> known).isPresent() && answered();
+    }
+
+    /** Whether the primary's agent has reached PostgreSQL at the last poll. */
+    public synchronized boolean answered() {
+        return answer.filter(CommitSettings.Read.class::isInstance).isPresent();
     }
 
     /** Why the last poll by SQL failed. */

@@ -3,16 +3,15 @@ package dev.siaga.estate;
 import dev.siaga.adapter.patroni.Replication;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Which streams of a Patroni primary may hold up its shutdown. Patroni doesn't say which are logical, so each that is no
- * member's is suspected until PostgreSQL's settings or Siaga's login tell more.
+ * member's is suspected if PostgreSQL decodes logically.
  */
 public final class ConsumerCheck {
     private volatile boolean suspects;
-    private volatile Predicate<String> lasting = _ -> false;
+    private volatile boolean lasting;
 
     /**
      * The names of the suspected streams that Siaga can't end.
@@ -31,7 +30,7 @@ public final class ConsumerCheck {
                 .map(Replication::applicationName)
                 .toList();
         suspects = !foreign.isEmpty();
-        return foreign.stream().filter(lasting).collect(Collectors.toSet());
+        return lasting ? Set.copyOf(foreign) : Set.of();
     }
 
     /** Whether the primary last had a stream that is no member's. */
@@ -39,8 +38,8 @@ public final class ConsumerCheck {
         return suspects;
     }
 
-    /** @param names says of a suspected stream whether it may be logical, and beyond Siaga's reach */
-    public void found(Predicate<String> names) {
-        lasting = names;
+    /** @param beyondReach whether a suspected stream may be logical, and no agent can end it */
+    public void found(boolean beyondReach) {
+        lasting = beyondReach;
     }
 }

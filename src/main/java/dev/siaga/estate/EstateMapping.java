@@ -256,7 +256,6 @@ public final class EstateMapping {
                 patroni.port() == null ? 8008 : patroni.port(),
                 Optional.ofNullable(patroni.credentialsSecret()),
                 Optional.ofNullable(patroni.caSecret()),
-                Optional.ofNullable(patroni.postgresSecret()),
                 Optional.ofNullable(spec.streaming().slot()),
                 slotsOfOthers,
                 patroni.dataClaims() == null ? List.of("data", "pgdata") : patroni.dataClaims(),

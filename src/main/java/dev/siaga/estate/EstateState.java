@@ -1,13 +1,13 @@
 package dev.siaga.estate;
 
 import dev.siaga.adapter.etcd.Revision;
+import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WorkQueue;
 import dev.siaga.rules.failover.fencing.AgentFence;
 import dev.siaga.rules.failover.fencing.BrokenFence;
 import dev.siaga.rules.failover.fencing.FenceCheck;
-import dev.siaga.rules.failover.fencing.FreezeProtection;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.level.DebouncedAlertLevel;
 import dev.siaga.rules.failover.model.Estate;
@@ -160,7 +160,9 @@ public final class EstateState implements EstateView {
 
     @Override
     public Optional<String> commitPollFailure() {
-        return replication.commits().pollFailure();
+        return members.agents().any()
+                ? replication.commits().pollFailure()
+                : Optional.of("add the fencing agent with kubectl siaga init --cluster-patch");
     }
 
     public PollSchedule schedule() {
@@ -176,22 +178,28 @@ public final class EstateState implements EstateView {
     }
 
     @Override
-    public FreezeProtection freezeProtection() {
-        AgentFence agents = agentFence();
-        boolean launched = local().cloudNativePg()
-                ? !(agents instanceof AgentFence.Unguarded)
-                : agents instanceof AgentFence.Guarded;
-        return launched && !estate().timing().watchdogRequired()
-                ? new FreezeProtection.Agent()
-                : members.freezeProtection(estate().timing());
+    public Optional<String> agentFault() {
+        return local().cloudNativePg() ? health.agentFault() : agentFence().fault();
     }
 
     @Override
+    public Optional<String> unfenced() {
+        return health.fencedByPatroni()
+                ? observation()
+                        .settings()
+                        .flatMap(settings -> PatroniFence.fault(settings, estate().timing(), "", false))
+                : agentFault();
+    }
+
     public AgentFence agentFence() {
         return members.agents().fence(permit(), estate().timing());
     }
 
-    /** How long the other cities must wait after this city's lease has expired. */
+    /**
+     * How long the other cities must wait after this city's lease has expired. While a member isn't guarded, the
+     * engine's own time counts. Patroni's proves something only with Crunchy's operator. Otherwise it bounds the
+     * estimate of a loss.
+     */
     public Duration fenceGrace() {
         Timing timing = estate().timing();
         return guarded() ? timing.guardedGrace(timing.lock(observation())) : timing.demotionGrace(observation());
@@ -229,8 +237,12 @@ public final class EstateState implements EstateView {
         lastReign.seen(poll, permit(), clock.nanoTime());
         downtime.seen(poll, clock.now());
         members.seen(lastReign.lackingPrimary(poll, permit(), clock.now()));
-        boolean logsIn = local().readsSettings();
-        replication.seen(poll, estate().cities().size(), estate().timing().demotionGrace(poll), logsIn);
+
+        replication.seen(
+                poll,
+                estate().cities().size(),
+                estate().timing().demotionGrace(poll),
+                members.agents().any());
     }
 
     public LastReign lastReign() {
@@ -335,20 +347,10 @@ public final class EstateState implements EstateView {
                 .or(() -> permit() instanceof Permit.Absent ? Optional.empty() : guard.fault());
     }
 
-    /** A Pod that has just started must not make its city unfit. But a primary city tells at once if nothing is known to stop it. */
+    /** A city without agents may be primary: it then records that its fence doesn't work. */
     private Optional<String> unsoundPatroni() {
-        boolean agents = switch (agentFence()) {
-            case AgentFence.Guarded _ -> true;
-            case AgentFence.Unverified _ ->
-                !(permit() instanceof Permit.Primary)
-                        || quorum.isNew()
-                        || observation()
-                                .settings()
-                                .flatMap(settings -> health.failsToStop(settings, estate().timing(), false))
-                                .isEmpty();
-            case AgentFence.Unguarded _ -> false;
-        };
-        return health.unsound(observation().settings(), estate().timing(), agents);
+        return health.unsound(
+                observation().settings(), estate().timing(), !(agentFence() instanceof AgentFence.Unguarded));
     }
 
     /**
@@ -364,12 +366,27 @@ public final class EstateState implements EstateView {
         boolean complete = checked
                 && seen.settings().isPresent()
                 && (seen.running(Member.Role.PRIMARY).isPresent() || seen.certainlyReadOnly());
+        boolean asked = !needsVerifiedAgents() || !(agentFence() instanceof AgentFence.Unchecked);
         return seen.settings()
-                .flatMap(settings -> local().cloudNativePg()
-                        ? health.agentFault()
-                        : health.failsToStop(settings, estate().timing(), guarded()))
+                .flatMap(settings ->
+                        local().cloudNativePg() ? unfenced() : PatroniFence.wrongClock(settings, estate().timing()))
                 .or(() -> ofGuard.filter(_ -> checked))
-                .or(() -> recorded.filter(_ -> !complete));
+                .or(() -> unfenced().filter(_ -> asked && !local().cloudNativePg()))
+                .or(() -> recorded.filter(_ -> !complete || !asked));
+    }
+
+    /** An agent of CloudNativePG that isn't verified yet still stops its primary within its own timeout. */
+    private boolean needsVerifiedAgents() {
+        return !local().cloudNativePg() && !health.fencedByPatroni();
+    }
+
+    /** The same for a new epoch, of which nothing is recorded yet. Agents get a deadline only with the first permit. */
+    public Optional<String> firstFenceFault() {
+        Optional<String> known = fenceFault(Optional.empty());
+        return !needsVerifiedAgents() || guarded()
+                ? known
+                : known.or(this::agentFault)
+                        .or(() -> Optional.of("the fencing agents have no deadline before the adoption"));
     }
 
     /** The permit, unless nothing can be concluded from its end. */

@@ -3,8 +3,6 @@ package dev.siaga.estate;
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.operator.WorkQueue;
-import dev.siaga.rules.failover.fencing.AgentFence;
-import dev.siaga.rules.failover.fencing.FreezeProtection;
 import dev.siaga.rules.failover.level.AlertLevel;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -82,10 +80,11 @@ public interface EstateView {
     /** The quorum's cluster ID for the status, given the one that it has. Without a known epoch, no quorum can have lost one. */
     Optional<String> quorumID(Optional<String> recorded);
 
-    /** What ends this city's members when they freeze, without an operator. */
-    FreezeProtection freezeProtection();
+    /** Why the fencing agents may not stop a primary of this city, with the remedy. */
+    Optional<String> agentFault();
 
-    AgentFence agentFence();
+    /** Why a failover from this city would wait for its report or for a human, as far as its members are the cause. */
+    Optional<String> unfenced();
 
     List<KeptCopy> keptCopies();
 

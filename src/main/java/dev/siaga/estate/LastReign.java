@@ -18,6 +18,10 @@ public final class LastReign {
     private volatile Reign served = new Reign(0, new LastPrimary("", 0));
     private volatile Optional<Began> began = Optional.empty();
     private volatile long balked;
+
+    /** The epoch whose primary was last seen unable to commit, and not running since. */
+    private volatile long stalled;
+
     private volatile Optional<String> reached = Optional.empty();
     private final PromotionSight promotions = new PromotionSight();
     private final LateAnswers answers = new LateAnswers();
@@ -48,6 +52,9 @@ public final class LastReign {
         began = began.filter(first -> first.epoch() == permit.epoch())
                 .or(() -> Optional.of(new Began(permit.epoch(), nanos)))
                 .filter(_ -> permit instanceof Permit.Primary && running.isPresent());
+        if (running.isPresent() || observation.members().stream().anyMatch(Member::stalled)) {
+            stalled = running.isPresent() ? 0 : permit.epoch();
+        }
         if (permit instanceof Permit.Primary) {
             running.map(m -> new LastPrimary(m.name(), m.timeline(), observation.standsBy()))
                     .or(() -> primary(permit)
@@ -84,9 +91,9 @@ public final class LastReign {
         return reached.filter(member::equals).isPresent();
     }
 
-    /** Primacy is given up since no member became, or stayed, primary. */
+    /** Primacy is given up since no member became, or stayed, primary. After a stall, the other members' disks are suspect too. */
     public void gaveUp(long epoch) {
-        balked = epoch > served.epoch() ? epoch : balked;
+        balked = epoch > served.epoch() || epoch == stalled ? epoch : balked;
     }
 
     /** The member that was last seen as primary under the epoch of this permit. */

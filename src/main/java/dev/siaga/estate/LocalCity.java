@@ -21,7 +21,6 @@ public record LocalCity(
         int port,
         Optional<String> credentialsSecret,
         Optional<String> caSecret,
-        Optional<String> postgresSecret,
         Optional<String> slot,
         Set<String> slotsOfOthers,
         List<String> dataClaims,
@@ -57,7 +56,6 @@ public record LocalCity(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
                 Set.of(),
                 List.of(),
                 placing,
@@ -68,11 +66,6 @@ public record LocalCity(
     /** By the scope, which the guard fixes: so no edit of a CityCluster can take an estate out of its fence. */
     public boolean cloudNativePg() {
         return scopeLabel.equals(ClusterState.LABEL);
-    }
-
-    /** Whether Siaga can read the settings that are in effect on the primary. */
-    public boolean readsSettings() {
-        return cloudNativePg() || postgresSecret.isPresent();
     }
 
     public Scope members() {
@@ -90,7 +83,6 @@ public record LocalCity(
                         port,
                         credentialsSecret,
                         caSecret,
-                        postgresSecret,
                         slot,
                         slotsOfOthers,
                         dataClaims,

@@ -1,13 +1,8 @@
 package dev.siaga.estate;
 
 import dev.siaga.operator.OperatorClock;
-import dev.siaga.rules.failover.fencing.FreezeProtection;
-import dev.siaga.rules.failover.fencing.LivenessProbe;
 import dev.siaga.rules.failover.model.Observation;
-import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What the last poll showed of the own city's members, and for how long that has been so, by the operator's clock. */
@@ -22,6 +17,7 @@ public final class MemberTracker {
     private final StartSight starts;
     private final Strangers strangers = new Strangers();
     private final AgentTracker agents = new AgentTracker();
+    private final CommitStall stall = new CommitStall();
     private final AtomicLong begun = new AtomicLong();
     private final AtomicLong finished = new AtomicLong();
     private volatile Observation observation = new Observation.Missing("not polled yet");
@@ -30,7 +26,6 @@ public final class MemberTracker {
     private volatile long standbySince;
     private volatile long promotedAfter;
     private volatile long promotedAt;
-    private volatile List<Optional<LivenessProbe>> liveness = List.of();
 
     MemberTracker(OperatorClock clock) {
         this.clock = clock;
@@ -127,17 +122,12 @@ public final class MemberTracker {
         return ofPrimary.until(clock.nanoTime());
     }
 
-    /** The members' liveness probes, by which the kubelets would notice that one is frozen. */
-    public void probed(List<Optional<LivenessProbe>> members) {
-        liveness = members;
-    }
-
-    FreezeProtection freezeProtection(Timing timing) {
-        return FreezeProtection.of(liveness, timing.watchdogRequired(), timing.demotionGrace(observation()));
-    }
-
     public AgentTracker agents() {
         return agents;
+    }
+
+    public CommitStall stall() {
+        return stall;
     }
 
     public StartSight starts() {

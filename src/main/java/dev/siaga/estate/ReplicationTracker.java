@@ -74,14 +74,14 @@ public final class ReplicationTracker {
 
     /**
      * @param stops within which a Patroni that stands still is ended, with its database
-     * @param logsIn whether the CityCluster names a login for PostgreSQL
+     * @param hasAgent whether an agent reads the settings from PostgreSQL
      */
-    synchronized void seen(Observation poll, int cities, Duration stops, boolean logsIn) {
+    synchronized void seen(Observation poll, int cities, Duration stops, boolean hasAgent) {
         Optional<Member.Running> primary = poll.running(Member.Role.PRIMARY);
         long now = clock.nanoTime();
         detours.seen(poll);
         stalls.looked(poll);
-        commits.seen(poll, logsIn, stops);
+        commits.seen(poll, hasAgent, stops);
         // What a standby had while commits didn't wait proves nothing: the proof begins again afterwards.
         count(primary.filter(_ -> commits.agrees()));
         settle(poll, primary, stops, now);

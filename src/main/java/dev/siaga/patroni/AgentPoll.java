@@ -9,6 +9,8 @@ import dev.siaga.estate.EstateState;
 import dev.siaga.estate.PerEstate;
 import dev.siaga.operator.Scheduler;
 import dev.siaga.rules.failover.fencing.AgentFence;
+import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import io.fabric8.kubernetes.api.model.Pod;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -25,13 +27,8 @@ public class AgentPoll {
     private static final Duration WHILE_GUARDED = Duration.ofSeconds(5);
     private static final Duration OTHERWISE = Duration.ofSeconds(1);
 
-    /** How an agent is asked. */
-    public interface Question {
-        FenceStatus ask(Pod pod) throws IOException;
-    }
-
     private final PatroniMembers members;
-    private final Question question;
+    private final AgentClient client;
     private final Executor threads;
     private final PerEstate<AtomicBoolean> underWay = new PerEstate<>(_ -> new AtomicBoolean());
     private final PerEstate<AtomicLong> polledAt =
@@ -39,12 +36,12 @@ public class AgentPoll {
 
     @Inject
     AgentPoll(PatroniMembers members, AgentClient agents, Scheduler scheduler) {
-        this(members, agents::fence, scheduler.threads());
+        this(members, agents, scheduler.threads());
     }
 
-    public AgentPoll(PatroniMembers members, Question question, Executor threads) {
+    public AgentPoll(PatroniMembers members, AgentClient client, Executor threads) {
         this.members = members;
-        this.question = question;
+        this.client = client;
         this.threads = threads;
     }
 
@@ -55,7 +52,10 @@ public class AgentPoll {
                 || underWay.of(estate).get()) {
             return false;
         }
-        Duration every = estate.agentFence() instanceof AgentFence.Guarded ? WHILE_GUARDED : OTHERWISE;
+        Duration every = estate.agentFence() instanceof AgentFence.Guarded
+                        && estate.members().agents().allAnswer()
+                ? WHILE_GUARDED
+                : OTHERWISE;
         return estate.clock().nanoTime() - polledAt.of(estate).get() >= every.toNanos();
     }
 
@@ -76,14 +76,22 @@ public class AgentPoll {
     private void ask(EstateState estate, Pod pod) {
         MemberPod member = Polls.memberPod(pod);
         AgentTracker agents = estate.members().agents();
-        boolean ran = estate.observation().runs(member.name());
+        Observation before = estate.observation();
+        boolean primary = before.running(Member.Role.PRIMARY)
+                .filter(one -> one.name().equals(member.name()))
+                .isPresent();
         try {
-            FenceStatus status = question.ask(pod);
+            FenceStatus status = client.fence(pod);
+            // A standby's watcher waits while its disk is stalled. So would a promotion, so that is no fault.
+            boolean needsWatcher = primary || before.runs(member.name()) && !status.launched();
             agents.answered(
-                    member, status, ran, estate.permit(), estate.estate().timing());
+                    member,
+                    status,
+                    needsWatcher,
+                    estate.permit(),
+                    estate.estate().timing());
         } catch (IOException e) {
-            agents.silent(
-                    member, e.getMessage(), estate.permit(), estate.estate().timing());
+            agents.silent(member, e.getMessage());
         }
     }
 }

@@ -86,7 +86,9 @@ final class MemberPoller {
                         doubted(
                                 estate,
                                 member,
-                                end.judged(estate, pod, member, member(estate, name, pods, member, status))),
+                                Polls.unlessStalled(
+                                        estate,
+                                        end.judged(estate, pod, member, member(estate, name, pods, member, status)))),
                         status.clock()
                                 .map(clock ->
                                         Polls.skew(before, clock, estate.clock().now()))

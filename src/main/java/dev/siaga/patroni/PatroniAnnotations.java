@@ -43,7 +43,7 @@ public class PatroniAnnotations {
     }
 
     /** Patroni's configuration as it stands there; empty while there is none. */
-    Optional<byte[]> configuration(LocalCity city) {
+    public Optional<byte[]> configuration(LocalCity city) {
         return configText(city).map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
 

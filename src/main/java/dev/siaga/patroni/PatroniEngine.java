@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 @Identifier("patroni")
 public class PatroniEngine implements Engine {
     public static final String POLLING_AGENTS = "polling the fencing agents";
+    public static final String POLLING_PRIMARY = "polling the primary's agent";
 
     private final PatroniClient patroni;
     private final PatroniMembers members;
@@ -48,7 +49,7 @@ public class PatroniEngine implements Engine {
             PatroniOrders orders,
             Moves moves,
             WriteAccessCheck access,
-            CommitSettingsPoll commits,
+            PrimaryPoll primary,
             LogicalConsumers consumers,
             AgentPoll agents) {
         this.patroni = patroni;
@@ -60,7 +61,7 @@ public class PatroniEngine implements Engine {
         this.guards = new GuardReports(members, moves);
         this.checks = List.of(
                 new Check("asking whether Patroni takes changes", access::due, access::attempt),
-                new Check("reading the settings of commits", commits::due, commits::poll),
+                new Check(POLLING_PRIMARY, primary::due, primary::poll),
                 new Check("looking for logical consumers", consumers::due, consumers::poll),
                 new Check(POLLING_AGENTS, agents::due, agents::poll));
     }

@@ -4,6 +4,7 @@ import dev.siaga.adapter.patroni.ConfigPatch;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.engine.Order;
+import dev.siaga.engine.SwitchoverCheckpoint;
 import dev.siaga.estate.EstateState;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
@@ -58,7 +59,7 @@ public class PatroniOrders {
             case Order.StopWalReceiver _ -> loops.certain(estate);
             case Order.SetSyncStandbyNames(var names) -> changes.make(estate, ConfigPatch.awaitReceipts(names));
             case Order.ConfirmSyncStandbyNames _ -> loops.named(estate);
-            case Order.Checkpoint _ -> checkpoint.advance(estate);
+            case Order.Checkpoint _ -> checkpoint.advance(estate, members.pods(estate.local()));
             case Order.CloseWrites(long epoch) -> changes.make(estate, ConfigPatch.closeWrites(epoch));
             case Order.OpenWrites _ -> changes.make(estate, openWrites(estate));
             case Order.DeletePods(var names, var before) ->

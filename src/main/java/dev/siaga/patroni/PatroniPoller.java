@@ -8,7 +8,6 @@ import dev.siaga.adapter.patroni.PatroniMember;
 import dev.siaga.adapter.postgres.PostgresProbe;
 import dev.siaga.city.ApiRoad;
 import dev.siaga.city.CityNodes;
-import dev.siaga.engine.MemberProbes;
 import dev.siaga.engine.Polls;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.PollSchedule.FullPoll;
@@ -126,10 +125,6 @@ public class PatroniPoller {
         Instant at = estate.clock().now();
         Optional<Maker> maker = members.maker(estate.local());
         estate.health().madeBy(maker);
-        estate.members()
-                .probed(pods.stream()
-                        .map(pod -> MemberProbes.of(pod, estate.local().port()))
-                        .toList());
         Answers answers = ask(estate, pods, silent);
         List<Result> looks = answers.looks();
         List<Member> seen =
@@ -237,7 +232,7 @@ public class PatroniPoller {
         return new Observation.Settings(
                 PatroniFence.timing(config.ttl(), config.loopWait(), config.retryTimeout(), direct),
                 config.paused(),
-                config.failsafeMode(),
+                config.outlivesItsLock(),
                 config.standbyCluster()
                         .map(standby -> new Observation.Following(
                                 standby.host()
@@ -247,7 +242,6 @@ public class PatroniPoller {
                 Duration.ZERO,
                 Optional.empty(),
                 config.writes(),
-                config.scripts(),
                 config.awaited());
     }
 

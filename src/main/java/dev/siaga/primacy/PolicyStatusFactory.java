@@ -9,27 +9,20 @@ import dev.siaga.incident.mirror.IncidentsElsewhere;
 import dev.siaga.operator.Conditions;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.RuleResult;
-import dev.siaga.rules.failover.fencing.AgentFence;
-import dev.siaga.rules.failover.fencing.FreezeProtection;
-import dev.siaga.rules.failover.fencing.LivenessProbe;
 import dev.siaga.rules.failover.level.AlertLevel;
-import dev.siaga.rules.failover.model.EngineTraits;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.PrimaryChange;
-import dev.siaga.rules.failover.model.PromotionProtection;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
-import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.report.PolicyPhase;
 import dev.siaga.rules.words.Counts;
 import dev.siaga.rules.words.SiagaLevel;
 import dev.siaga.traffic.RoomForecast;
 import io.fabric8.kubernetes.api.model.Condition;
-import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +31,6 @@ import java.util.stream.Stream;
 
 /** Makes a policy's status from what was seen and decided; the same sight and decision make the same status. */
 final class PolicyStatusFactory {
-    private static final String FREEZE_COVERED = "FreezeCovered";
     private static final int LEVELS_KEPT = 10;
     private static final int REASONS_KEPT = 4;
 
@@ -183,26 +175,9 @@ final class PolicyStatusFactory {
                 conditions.of("Valid", true, "Valid", "the policy and its CityClusters are valid"),
                 quorumReachable(conditions, s.quorum()),
                 members.told(conditions),
-                conditions.of(
-                        "Fenced",
-                        s.ineligibleReason().isEmpty() && !(s.permit() instanceof Permit.Absent),
-                        s.ineligibleReason().isPresent()
-                                ? Reason.FENCE_UNSOUND.word()
-                                : guarded(s) ? "Guarded" : "NotGuarded",
-                        s.ineligibleReason()
-                                .orElse(
-                                        guarded(s)
-                                                ? fencingWorks(estate.agentFence(), s)
-                                                : "this city has no permit yet: it gets one when Siaga adopts the estate")),
-                freezeCovered(conditions, estate.freezeProtection(), s.estate().engine()),
-                PromotionCondition.of(
-                        conditions,
-                        estate.agentFence() instanceof AgentFence.Guarded
-                                ? new PromotionProtection.Agent()
-                                : s.estate()
-                                        .engine()
-                                        .promotionProtection(
-                                                s.observation(), s.estate().timing())),
+                fenced(conditions, s, estate),
+                covered(conditions, "FreezeCovered", estate.agentFault()),
+                covered(conditions, "PromotionCovered", estate.agentFault()),
                 RpoCondition.of(conditions, s.estate()),
                 writesOpen(
                         conditions,
@@ -212,16 +187,41 @@ final class PolicyStatusFactory {
                                 .orElse(Observation.Writes.OPEN)));
     }
 
-    private static String fencingWorks(AgentFence agents, Snapshot s) {
-        Timing timing = s.estate().timing();
-        String slower = "fencing works: a primary in this city stops at most %d s after its permit has expired; "
-                .formatted(timing.demotionGrace(s.observation()).toSeconds());
-        return switch (agents) {
-            case AgentFence.Guarded _ ->
-                "fencing works: the agents stop a primary in this city when its permit expires";
-            case AgentFence.Unverified(String why) -> slower + why;
-            case AgentFence.Unguarded(String why) -> slower + why;
-        };
+    private static Condition fenced(Conditions conditions, Snapshot s, EstateView estate) {
+        String type = "Fenced";
+        if (s.ineligibleReason().isPresent()) {
+            return conditions.of(
+                    type,
+                    false,
+                    Reason.FENCE_UNSOUND.word(),
+                    s.ineligibleReason().get());
+        }
+        if (s.permit() instanceof Permit.Absent) {
+            return conditions.of(
+                    type, false, "NotGuarded", "this city has no permit yet: it gets one when Siaga adopts the estate");
+        }
+        return estate.unfenced()
+                .map(why -> conditions.of(
+                        type,
+                        false,
+                        "AgentUnverified",
+                        "a failover from this city would wait for its report, or for kubectl siaga confirm-stopped, because "
+                                + why))
+                .orElseGet(() -> conditions.of(
+                        type,
+                        true,
+                        "Guarded",
+                        "fencing works: a primary in this city stops when its permit has expired"));
+    }
+
+    /** The launcher stops a primary and a promotion alike, whatever else is frozen. So one verdict serves two conditions. */
+    private static Condition covered(Conditions conditions, String type, Optional<String> agentFault) {
+        return conditions.of(
+                type,
+                agentFault.isEmpty(),
+                agentFault.isEmpty() ? "Guarded" : "AgentUnverified",
+                agentFault.orElse(
+                        "the launcher stops PostgreSQL when the permit expires, also if the agent or the engine is frozen"));
     }
 
     private static Condition quorumReachable(Conditions conditions, Quorum quorum) {
@@ -252,57 +252,6 @@ final class PolicyStatusFactory {
                         "ClosedByOthers",
                         "Patroni's configuration sets default_transaction_read_only, and not by Siaga: remove it to accept writes");
         };
-    }
-
-    private static Condition freezeCovered(Conditions conditions, FreezeProtection cover, EngineTraits engine) {
-        return switch (cover) {
-            case FreezeProtection.Watchdog ignored ->
-                conditions.of(FREEZE_COVERED, true, "Watchdog", "a required watchdog resets what freezes");
-            case FreezeProtection.Agent _ ->
-                conditions.of(
-                        FREEZE_COVERED,
-                        true,
-                        "Guarded",
-                        "the launcher stops PostgreSQL when the permit expires, also if the agent or %s is frozen"
-                                .formatted(engine.name()));
-            case FreezeProtection.Kubelet(Duration within) ->
-                conditions.of(
-                        FREEZE_COVERED,
-                        true,
-                        "LivenessProbe",
-                        "the kubelets end frozen members within %d s, before another city may be promoted"
-                                .formatted(within.toSeconds()));
-            case FreezeProtection.NoProbe(Duration needed) ->
-                conditions.of(
-                        FREEZE_COVERED,
-                        false,
-                        "NoLivenessProbe",
-                        "a member's Pod has no livenessProbe that the fence can rely on: nothing ends it when it freezes and no operator lives; "
-                                + remedy(needed, engine));
-            case FreezeProtection.TooSlow(Duration within, Duration needed) ->
-                conditions.of(
-                        FREEZE_COVERED,
-                        false,
-                        "LivenessProbeTooSlow",
-                        "a frozen member lives for up to %d s, longer than the %d s after which another city may be promoted; "
-                                        .formatted(within.toSeconds(), needed.toSeconds())
-                                + remedy(needed, engine));
-            case FreezeProtection.Unknown ignored ->
-                conditions.unknown(FREEZE_COVERED, "NoMembers", "no member of this city is known");
-        };
-    }
-
-    private static String remedy(Duration needed, EngineTraits engine) {
-        return ("give %s a livenessProbe with httpGet.path /liveness, terminationGracePeriodSeconds 1 and"
-                        + " periodSeconds + (failureThreshold - 1) x the longer of periodSeconds and timeoutSeconds + timeoutSeconds of at most %d s,"
-                        + " or require a watchdog (fence.watchdogRequired)")
-                .formatted(
-                        engine.livenessProbeTarget(),
-                        LivenessProbe.roomToNotice(needed).toSeconds());
-    }
-
-    private static boolean guarded(Snapshot s) {
-        return !(s.permit() instanceof Permit.Absent);
     }
 
     private static Conditions conditions(FailoverPolicy policy, Optional<FailoverPolicyStatus> before) {

@@ -123,7 +123,14 @@ class PrimacyMetrics {
         rows(holder, r -> r.seen.estate().cities().stream().map(city -> row(r, city, holds(r.seen, city) ? 1 : 0)));
         rows(lag, PrimacyMetrics::lags);
         rows(evidence, r -> own(r, age(r)));
-        rows(fence, r -> own(r, r.seen.ineligibleReason().isEmpty() ? 1 : 0));
+        rows(
+                fence,
+                r -> own(
+                        r,
+                        r.seen.ineligibleReason().isEmpty()
+                                        && r.estate().unfenced().isEmpty()
+                                ? 1
+                                : 0));
         rows(unconfirmed, r -> own(r, awaitsConfirmation(r.seen) ? 1 : 0));
         rows(candidates, PrimacyMetrics::successors);
         rows(witness, r -> r.estate.health().witnessAnswers().stream().flatMap(answers -> own(r, answers ? 1 : 0)));

@@ -89,13 +89,7 @@ record ReplicationStatus(
                                                 overwritten(s)))))
                         : Optional.empty(),
                 way(findings, primary, policy.cities(), needed),
-                primary.equals(s.self()) ? unverified(estate) : Optional.empty());
-    }
-
-    private static Optional<String> unverified(EstateView estate) {
-        return !estate.local().readsSettings()
-                ? Optional.of("name a login in the CityCluster's patroni.postgresSecret")
-                : estate.commitPollFailure();
+                primary.equals(s.self()) ? estate.commitPollFailure() : Optional.empty());
     }
 
     private static Optional<Duration> way(

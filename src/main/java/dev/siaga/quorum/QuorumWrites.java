@@ -75,7 +75,7 @@ public final class QuorumWrites {
                         .orElse(0),
                 receipts(estate, polled, last.filter(l -> l.leadsTo(epoch))),
                 new FailoverConditions(
-                                estate.fenceFault(Optional.empty()),
+                                estate.firstFenceFault(),
                                 last.filter(l -> l.leadsTo(epoch))
                                         .map(l -> l.conditions().floor())
                                         .orElse(Lsn.ZERO),

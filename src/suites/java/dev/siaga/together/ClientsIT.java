@@ -10,7 +10,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.adapter.prometheus.IndicatorReaderIT",
             "dev.siaga.adapter.prometheus.QueriesIT",
             "dev.siaga.slo.RecordedReaderIT",
-            "dev.siaga.city.SettingsClientIT",
+            "dev.siaga.agent.LocalDatabaseIT",
             "dev.siaga.agent.ShutdownWatchIT",
             "dev.siaga.agent.PostgresLauncherIT",
             "dev.siaga.page.PictureIT",

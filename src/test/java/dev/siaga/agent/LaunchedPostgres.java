@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.lab.Command;
 import dev.siaga.lab.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,12 +14,13 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** A real PostgreSQL that is started as an engine does it: by the names on its PATH, where the launcher comes first. */
 final class LaunchedPostgres implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(60);
-    private static final String PORT = "5441";
+    static final String PORT = "5441";
 
     final Path data;
     final Path fence;
@@ -32,17 +34,33 @@ final class LaunchedPostgres implements AutoCloseable {
         fence = Files.createDirectory(folder.resolve("fence"));
         log = folder.resolve("log");
         launcher = new Launcher(fence);
-        launcher.install();
+        launcher.installForPatroni();
         new ProcessBuilder("chown", "-R", "postgres", folder.toString())
                 .start()
                 .onExit()
                 .join();
-        assertEquals(0, run("initdb", "-D", data.toString(), "-A", "trust", "--no-sync"), this::log);
+        assertEquals(
+                0,
+                run("initdb", "-D", data.toString(), "--auth-host=trust", "--auth-local=peer", "--no-sync"),
+                this::log);
     }
 
     /** @param program {@code postgres}, or the path of the real one */
     Process begin(String program) throws IOException {
-        postmaster = launch(program, "-D", data.toString(), "-p", PORT, "-h", "127.0.0.1", "-k", "", "-c", "fsync=off");
+        postmaster = launch(
+                program,
+                "-D",
+                data.toString(),
+                "-p",
+                PORT,
+                "-h",
+                "127.0.0.1",
+                "-k",
+                data.toString(),
+                "-c",
+                "wal_level=logical",
+                "-c",
+                "fsync=off");
         return postmaster;
     }
 
@@ -111,6 +129,8 @@ final class LaunchedPostgres implements AutoCloseable {
 
     @Override
     public void close() {
+        // The relay is no descendant.
+        Command.attempt(List.of("pkill", "-KILL", "-f", fence + "/socket-relay.py"));
         postmaster.descendants().forEach(ProcessHandle::destroyForcibly);
         postmaster.destroyForcibly().onExit().join();
     }

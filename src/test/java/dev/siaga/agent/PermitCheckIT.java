@@ -3,6 +3,7 @@ package dev.siaga.agent;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.agent.AgentTokens;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.SingleCity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -68,7 +69,23 @@ class PermitCheckIT {
             withCloudNativePg(city);
             withPatroni(true);
             withPatroni(false);
+            answersOnlyTheOperator();
         }
+    }
+
+    private void answersOnlyTheOperator() throws IOException, InterruptedException {
+        create("{apiVersion: v1, kind: Namespace, metadata: {name: operators}}");
+        create("{apiVersion: v1, kind: ServiceAccount, metadata: {name: siaga, namespace: operators}}");
+        create("{apiVersion: v1, kind: ServiceAccount, metadata: {name: siaga, namespace: orders}}");
+        var operator = new OperatorCheck(new ApiServer(settings), "operators");
+        var tokens = new AgentTokens(client, "operators");
+        String own = tokens.of("orders");
+
+        assertTrue(operator.accepts(own));
+        assertFalse(operator.accepts(""), "no token");
+        assertFalse(operator.accepts(tokens.of("billing")), "one for the agents of another namespace");
+        assertFalse(operator.accepts(new AgentTokens(client, "orders").of("orders")), "one of another ServiceAccount");
+        assertFalse(operator.accepts(own.substring(0, own.lastIndexOf('.') + 1)), "one without its signature");
     }
 
     private void withPatroni(boolean endpoints) throws IOException {
@@ -137,7 +154,7 @@ class PermitCheckIT {
 
     private void restart() throws IOException {
         deadline = new Deadline(settings.volume());
-        check = new PermitCheck(settings, deadline);
+        check = new PermitCheck(settings, new ApiServer(settings), deadline);
     }
 
     private void askUntil(String what, BooleanSupplier done) {
@@ -184,6 +201,7 @@ class PermitCheckIT {
                 "db",
                 "db-1",
                 "uid",
+                "operators",
                 engine,
                 URI.create(client.getConfiguration().getMasterUrl()),
                 folder.resolve("account"),

@@ -26,7 +26,8 @@ class StatusServerTest {
     @BeforeEach
     void start() throws IOException {
         listener = new ServerSocket(0, 1024, InetAddress.ofLiteral(OPERATOR));
-        var server = new StatusServer(listener, target -> new StatusServer.Reply(200, target));
+        var server =
+                new StatusServer(listener, request -> new StatusServer.Reply(200, request.token() + request.line()));
         Thread.ofPlatform().daemon().start(() -> {
             try {
                 server.serve();
@@ -60,9 +61,16 @@ class StatusServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"POST /status HTTP/1.1\r\n\r\n", "\r\n\r\n", "GET /status"})
-    void what_is_no_whole_get_is_refused(String request) throws IOException {
+    @ValueSource(strings = {"PUT /status HTTP/1.1\r\n\r\n", "\r\n\r\n", "GET /status"})
+    void what_is_no_whole_get_or_post_is_refused(String request) throws IOException {
         assertTrue(ask(connect(OPERATOR), request).startsWith("HTTP/1.1 400"));
+    }
+
+    @Test
+    void the_token_is_read_however_the_header_is_spelt() throws IOException {
+        assertTrue(
+                ask(connect(OPERATOR), "POST /checkpoint HTTP/1.1\r\nHost: db\r\nauthorization: Bearer a.b.c\r\n\r\n")
+                        .endsWith("\r\na.b.cPOST /checkpoint"));
     }
 
     private Socket connect(String from) throws IOException {

@@ -95,8 +95,7 @@ class CachedFieldsTest {
                     env: [{name: DCS_ENABLE_KUBERNETES_API, value: "true"}]
                     ports: [{name: rest, containerPort: 8008}]
                     resources: {requests: {cpu: 500m}}
-                    livenessProbe: {httpGet: {path: /liveness, port: rest}, periodSeconds: 1}
-                    lifecycle: {preStop: {exec: {command: [stop]}}}
+                    image: spilo
                   volumes:
                   - {name: pgdata, persistentVolumeClaim: {claimName: pgdata-orders-db-0}}
                 status:

@@ -129,6 +129,7 @@ class PlainPartsTest {
                         false,
                         Facts.FailedRewind.KEPT,
                         false,
+                        false,
                         new Facts.Slots(Set.of(), Set.of(), false, Optional.empty())),
                 PatroniObjects.settings("{}"));
         Facts.Settings told = PatroniObjects.settings("""

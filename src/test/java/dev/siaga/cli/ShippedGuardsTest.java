@@ -45,7 +45,7 @@ class ShippedGuardsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"guard-promotion.py", "guard-rewind.sh", "log-end.py"})
+    @ValueSource(strings = {"guard-rewind.sh", "log-end.py"})
     void their_paths_in_the_sample_still_lead_to_them(String name) throws IOException {
         assertTrue(Files.isSameFile(GUARDS.resolve(name), Path.of("config/samples/complete/base/database", name)));
     }

@@ -61,7 +61,7 @@ class NewUserIT {
 
     @Test
     void who_follows_readme_and_install_comes_to_a_guarded_estate_and_back() throws Exception {
-        Path images = LabImages.withoutSiaga(Maker.MANIFESTS);
+        Path images = LabImages.withSiaga(Maker.MANIFESTS);
         Files.createDirectories(run);
         Files.write(
                 run.resolve("records"), City.ALL.stream().map(NewUserIT::record).toList());

@@ -30,7 +30,7 @@ class CommitCheckTest {
     private final CommitCheck check = new CommitCheck(clock);
     private Observation.SyncStandbyNames configured =
             new Observation.SyncStandbyNames(Optional.of(NAMES), true, false, Optional.empty());
-    private boolean logsIn;
+    private boolean hasAgent;
 
     @Test
     void a_named_standby_that_stays_asynchronous_for_a_second_shows_that_commits_do_not_wait() {
@@ -64,7 +64,7 @@ class CommitCheckTest {
     @ParameterizedTest
     @CsvSource({"off, true", "local, true", "remote_write, true", "on, false", "remote_apply, false"})
     void the_effective_synchronous_commit_must_wait_for_a_flush(String value, boolean tooLow) {
-        logsIn = true;
+        hasAgent = true;
         check.polled("db-0", new CommitSettings.Read(value, NAMES));
 
         sees(COUNTED);
@@ -73,17 +73,19 @@ class CommitCheckTest {
     }
 
     @Test
-    void without_a_login_the_value_in_the_dynamic_configuration_counts() {
+    void without_an_agent_the_value_in_the_dynamic_configuration_counts() {
         configured = new Observation.SyncStandbyNames(Optional.of(NAMES), true, false, Optional.of("local"));
 
         sees(COUNTED);
 
-        assertEquals(Optional.of("synchronous_commit is local on db-0: set it to on"), check.notWaiting());
+        assertEquals(
+                Optional.of("synchronous_commit is local on db-0: set it to on, also where ALTER DATABASE has set it"),
+                check.notWaiting());
     }
 
     @Test
     void a_login_shows_emptied_names_while_no_standby_streams() {
-        logsIn = true;
+        hasAgent = true;
         check.polled("db-0", new CommitSettings.Read("on", ""));
 
         seesFor(Duration.ofSeconds(2), Followers.UNKNOWN);
@@ -93,7 +95,7 @@ class CommitCheckTest {
 
     @Test
     void a_failed_poll_does_not_undo_the_last_answer() {
-        logsIn = true;
+        hasAgent = true;
         check.polled("db-0", new CommitSettings.Read("off", NAMES));
         check.polled("db-0", new CommitSettings.Unknown("no answer"));
 
@@ -134,7 +136,7 @@ class CommitCheckTest {
                 configured);
         check.seen(
                 new Observation.Observed(clock.now(), List.of(primary), Optional.of(settings), Duration.ZERO),
-                logsIn,
+                hasAgent,
                 RELOAD);
     }
 }

@@ -28,7 +28,7 @@ class ConsumerCheckTest {
         assertEquals(Set.of(), check.among(List.of(REPLICA, CONSUMER), MEMBERS, true));
         assertTrue(check.suspects());
 
-        check.found(_ -> true);
+        check.found(true);
 
         assertEquals(Set.of("debezium"), check.among(List.of(REPLICA, CONSUMER), MEMBERS, true));
     }
@@ -36,7 +36,7 @@ class ConsumerCheckTest {
     @Test
     void the_leader_of_a_city_without_a_heartbeat_is_known_by_its_role() {
         var streams = List.of(REPLICA, CONSUMER, stream("surabaya-0", "replicator", "streaming"));
-        check.found(_ -> true);
+        check.found(true);
 
         assertEquals(Set.of("debezium"), check.among(streams, MEMBERS, false));
         assertEquals(Set.of("debezium", "surabaya-0"), check.among(streams, MEMBERS, true));

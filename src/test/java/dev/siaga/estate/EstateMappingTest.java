@@ -74,7 +74,6 @@ class EstateMappingTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty(),
                         Set.of(),
                         List.of("data", "pgdata"),
                         new LocalCity.Placing("kubernetes.io/hostname", 1, true),

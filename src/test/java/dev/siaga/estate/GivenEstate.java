@@ -1,5 +1,6 @@
 package dev.siaga.estate;
 
+import dev.siaga.adapter.agent.FenceStatus;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.Revision;
 import dev.siaga.adapter.patroni.PatroniFence;
@@ -11,7 +12,6 @@ import dev.siaga.api.v1alpha1.FailoverPolicySpec;
 import dev.siaga.api.v1alpha1.PolicyFence;
 import dev.siaga.operator.OperatorClock;
 import dev.siaga.quorum.QuorumParser;
-import dev.siaga.rules.failover.fencing.LivenessProbe;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.FailoverConditions;
@@ -278,9 +278,17 @@ public final class GivenEstate {
                 Followers.UNKNOWN);
     }
 
-    /** What the Pod of this city's only member says of its liveness probe. */
-    public static void probed(EstateState estate, Optional<LivenessProbe> member) {
-        estate.members().probed(List.of(member));
+    /** A poll finds this city's only member with an agent that guards it, or without one. */
+    public static void withAgent(EstateState estate, boolean present) {
+        var pod = new AgentTracker.MemberPod("db-0", "uid", present, List.of("patroni"));
+        AgentTracker agents = estate.members().agents();
+        agents.polled(List.of(pod), List.of(new Member.Silent("db-0", "no answer")));
+        agents.answered(
+                pod,
+                new FenceStatus(false, true, true, Optional.of(Duration.ZERO)),
+                true,
+                estate.permit(),
+                estate.estate().timing());
     }
 
     public static QuorumReading reading(Map<String, String> documents) {

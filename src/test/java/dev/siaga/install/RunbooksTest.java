@@ -47,7 +47,6 @@ class RunbooksTest {
             "Heard",
             "InStep",
             "Kept",
-            "LivenessProbe",
             "Main",
             "Measured",
             "NoCanary",
@@ -69,7 +68,6 @@ class RunbooksTest {
             "Standby",
             "True",
             "Unknown",
-            "Watchdog",
             "WithinRpo",
             "Written");
 

@@ -113,10 +113,10 @@ final class AnsweringPatroni extends PatroniClient {
                         Duration.ofSeconds(3),
                         false,
                         false,
+                        false,
                         standby,
                         Set.of(),
                         Observation.Writes.OPEN,
-                        Observation.SyncStandbyNames.NOBODY,
-                        Observation.Scripts.NONE));
+                        Observation.SyncStandbyNames.NOBODY));
     }
 }

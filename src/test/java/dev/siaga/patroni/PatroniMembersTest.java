@@ -96,7 +96,6 @@ class PatroniMembersTest {
                 city.port(),
                 Optional.empty(),
                 Optional.of("ca"),
-                Optional.empty(),
                 city.slot(),
                 city.slotsOfOthers(),
                 city.dataClaims(),

@@ -1,8 +1,10 @@
 package dev.siaga.patroni;
 
+import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Engines;
+import dev.siaga.engine.SwitchoverCheckpoint;
 import dev.siaga.quorum.Moves;
 import java.util.concurrent.Executor;
 
@@ -16,7 +18,8 @@ public final class PatroniParts {
     public Recloning recloning;
     public StorageInspector inspector;
     public Moves moves;
-    public AgentPoll agents = new AgentPoll(null, (AgentPoll.Question) null, (Executor) null);
+    public AgentClient agents;
+    public Executor threads;
 
     public static Engines with(PatroniMembers members) {
         var parts = new PatroniParts();
@@ -35,9 +38,9 @@ public final class PatroniParts {
     }
 
     public Engine engine() {
-        var consumers = new LogicalConsumers(notes, null, null);
+        var consumers = new LogicalConsumers(notes, members, agents);
         var orders = new PatroniOrders(
-                client, members, notes, resources, recloning, new SwitchoverCheckpoint(null, null), consumers);
+                client, members, notes, resources, recloning, new SwitchoverCheckpoint(agents, threads), consumers);
         return new PatroniEngine(
                 client,
                 members,
@@ -47,8 +50,8 @@ public final class PatroniParts {
                 orders,
                 moves,
                 new WriteAccessCheck(null, null, members, resources),
-                new CommitSettingsPoll(null, null),
+                new PrimaryPoll(members, agents, threads),
                 consumers,
-                agents);
+                new AgentPoll(members, agents, threads));
     }
 }

@@ -19,9 +19,7 @@ import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.quorum.MembersFinding;
 import dev.siaga.rules.failover.FailoverDecider;
-import dev.siaga.rules.failover.fencing.LivenessProbe;
 import io.fabric8.kubernetes.api.model.Condition;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -63,25 +61,15 @@ class PolicyStatusFactoryTest {
     }
 
     @Test
-    void itWarnsOfMembersThatNothingEndsWhenTheyFreezeAndNamesTheRemedy() {
-        assertEquals("Unknown", condition(seenAt(NOON), "FreezeCovered").getStatus());
-
-        GivenEstate.probed(estate, Optional.empty());
+    void aMemberWithoutTheAgentIsToldWithTheCommandThatAddsIt() {
+        GivenEstate.withAgent(estate, false);
         Condition uncovered = condition(seenAt(NOON), "FreezeCovered");
-        assertEquals("False NoLivenessProbe", uncovered.getStatus() + " " + uncovered.getReason());
-        assertTrue(uncovered.getMessage().contains("of at most 8 s"), uncovered.getMessage());
+        assertEquals("False AgentUnverified", uncovered.getStatus() + " " + uncovered.getReason());
+        assertTrue(uncovered.getMessage().endsWith("kubectl siaga init --cluster-patch"), uncovered.getMessage());
 
-        GivenEstate.probed(estate, Optional.of(probe(10)));
-        Condition slow = condition(seenAt(NOON), "FreezeCovered");
-        assertEquals("False LivenessProbeTooSlow", slow.getStatus() + " " + slow.getReason());
-        assertTrue(slow.getMessage().contains("lives for up to 34 s"), slow.getMessage());
-
-        GivenEstate.probed(estate, Optional.of(probe(2)));
+        GivenEstate.withAgent(estate, true);
         assertEquals("True", condition(seenAt(NOON), "FreezeCovered").getStatus());
-    }
-
-    private static LivenessProbe probe(int period) {
-        return new LivenessProbe(Duration.ofSeconds(period), Duration.ofSeconds(1), 3, Duration.ofSeconds(1), false);
+        assertEquals("True", condition(seenAt(NOON), "PromotionCovered").getStatus());
     }
 
     @Test

@@ -5,12 +5,12 @@ import static dev.siaga.simulation.Histories.atRest;
 import static dev.siaga.simulation.Histories.pass;
 import static dev.siaga.simulation.Histories.strike;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.model.Estate;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,19 +21,53 @@ class AgentFenceTest {
 
     @ParameterizedTest
     @EnumSource(Estate.Commits.class)
-    void histories_of_patroni_with_agents_hold_every_invariant(Estate.Commits commits) {
-        List<Fault> faults = SimEngine.PATRONI_AGENT.faults();
+    void histories_of_patroni_without_agents_hold_every_invariant(Estate.Commits commits) {
+        SimEngine engine = SimEngine.PATRONI_WITHOUT_AGENT;
         for (long seed = 0; seed < 20; seed++) {
-            var estate = new SimEstate(seed, 3, commits, SimEngine.PATRONI_AGENT, Mutant.NONE, null);
+            var estate = new SimEstate(seed, 3, commits, engine, Mutant.NONE, null);
             assertEquals(
                     Optional.empty(),
-                    History.play(seed, estate, faults).broken(),
-                    Replay.command(seed, 3, commits, SimEngine.PATRONI_AGENT, Mutant.NONE, faults));
+                    History.play(seed, estate, engine.faults()).broken(),
+                    Replay.command(seed, 3, commits, engine, Mutant.NONE, engine.faults()));
         }
     }
 
+    @Test
+    void without_agents_a_failover_waits_for_a_human() {
+        SimEstate estate = estate(SimEngine.PATRONI_WITHOUT_AGENT, Mutant.NONE);
+        SimCity old = atRest(estate);
+        assertFalse(estate.witness.record().orElseThrow().fenceWorks());
+
+        isolate(estate, old);
+        pass(estate, 120);
+
+        assertEquals(Optional.empty(), estate.world.failure());
+        Histories.assertDecided("RecordStopped/FenceConfirmed", estate);
+        assertNotEquals(old, estate.witness.accepting().getFirst().city);
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"PATRONI_AGENT", "CLOUDNATIVEPG"})
+    @EnumSource(names = {"PATRONI", "CLOUDNATIVEPG"})
+    void a_primary_that_cannot_commit_is_replaced_after_database_down_after_and_not_sooner(SimEngine engine) {
+        SimEstate estate = estate(engine, Mutant.NONE);
+        SimCity old = atRest(estate);
+        int patience =
+                Math.toIntExact(estate.scenario.timing().databaseDownAfter().toSeconds());
+
+        old.members.forEach(member -> member.database.stalledAt = Optional.of(estate.world.now()));
+        pass(estate, patience - 1);
+        assertFalse(estate.witness.decisions().contains("StepDown/DatabaseDown"));
+        assertTrue(estate.witness.record().orElseThrow().fenceWorks());
+        pass(estate, 90);
+
+        assertEquals(Optional.empty(), estate.world.failure());
+        Histories.assertDecided("StepDown/DatabaseDown", estate);
+        assertTrue(estate.world.now() - estate.lastWrite < 3 * World.S, "writes are acknowledged again");
+        assertNotEquals(old, estate.witness.accepting().getFirst().city);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PATRONI", "CLOUDNATIVEPG"})
     void another_city_writes_soon_after_the_lease_has_expired(SimEngine engine) {
         SimEstate estate = estate(engine, Mutant.NONE);
         SimCity old = atRest(estate);
@@ -48,7 +82,7 @@ class AgentFenceTest {
 
     @Test
     void a_patroni_that_is_paused_and_frozen_beside_dead_agents_needs_no_human() {
-        SimEstate estate = estate(SimEngine.PATRONI_AGENT, Mutant.NONE);
+        SimEstate estate = estate(SimEngine.PATRONI, Mutant.NONE);
         SimCity old = atRest(estate);
         old.fence.breaksBesideAgents(true, false);
         pass(estate, 20);
@@ -61,11 +95,11 @@ class AgentFenceTest {
     }
 
     @Test
-    void a_member_without_the_launcher_makes_the_others_wait_for_patroni() {
+    void a_member_without_the_launcher_makes_the_others_wait_for_a_human() {
         SimEstate estate = withoutLauncher(Mutant.NONE);
 
         assertEquals(Optional.empty(), estate.world.failure());
-        assertEquals(1, estate.witness.failovers);
+        Histories.assertDecided("RecordStopped/FenceConfirmed", estate);
     }
 
     @Test
@@ -75,7 +109,7 @@ class AgentFenceTest {
 
     @Test
     void a_deadline_that_outlives_the_permit_is_caught() {
-        SimEstate estate = estate(SimEngine.PATRONI_AGENT, Mutant.DEADLINE_OUTLIVES_PERMIT);
+        SimEstate estate = estate(SimEngine.PATRONI, Mutant.DEADLINE_OUTLIVES_PERMIT);
         SimCity old = atRest(estate);
 
         strikeWithFrozenPatroni(estate, old);
@@ -83,13 +117,53 @@ class AgentFenceTest {
         assertBreaks("I", estate);
     }
 
+    @Test
+    void a_city_that_ends_its_permit_early_waits_for_a_launcher_that_has_not_heard_of_it() {
+        SimEstate estate = estate(SimEngine.PATRONI, Mutant.NONE);
+        SimCity old = atRest(estate);
+        old.members.forEach(member -> member.database.stalledAt = Optional.of(estate.world.now()));
+        // The disk comes back just then, and the primary writes until its last deadline.
+        estate.witness.moments = (what, city) -> {
+            if (what.equals("StepDown") && city == old) {
+                old.members.forEach(member -> {
+                    member.database.stalledAt = Optional.empty();
+                    member.agent.orElseThrow().stop();
+                    member.freeze();
+                });
+            }
+        };
+        pass(estate, 120);
+
+        assertEquals(Optional.empty(), estate.world.failure());
+        assertNotEquals(old, estate.witness.accepting().getFirst().city);
+    }
+
+    @Test
+    void the_fence_grace_covers_a_slow_clock_and_a_starved_launcher() {
+        assertEquals(Optional.empty(), slowAndStarved(Mutant.NONE).world.failure());
+        assertBreaks("I", slowAndStarved(Mutant.SKIP_GRACE));
+    }
+
+    private static SimEstate slowAndStarved(Mutant mutant) {
+        SimEstate estate = estate(SimEngine.PATRONI, mutant);
+        SimCity old = atRest(estate);
+        old.operators.forEach(operator -> operator.set(0));
+        for (Member member : old.members) {
+            member.skew = -estate.scenario.timing().margin().toNanos() * 9 / 10;
+            member.agent.orElseThrow().starvedFor = estate.stopMargin * 9 / 10;
+        }
+        pass(estate, 20);
+        strikeWithFrozenPatroni(estate, old);
+        return estate;
+    }
+
     private static SimEstate withoutLauncher(Mutant mutant) {
-        SimEstate estate = estate(SimEngine.PATRONI_AGENT, mutant);
+        SimEstate estate = estate(SimEngine.PATRONI, mutant);
         SimCity old = atRest(estate);
         old.fence.breaksBesideAgents(false, true);
         pass(estate, 40);
         assertTrue(old.fence.launcherIsOut());
-        assertTrue(grace(estate).compareTo(estate.scenario.timing().stopMargin()) > 0);
+        assertFalse(estate.witness.record().orElseThrow().fenceWorks());
         strikeWithFrozenPatroni(estate, old);
         return estate;
     }

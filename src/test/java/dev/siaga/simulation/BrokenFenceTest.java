@@ -31,7 +31,7 @@ class BrokenFenceTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PATRONI", "CLOUDNATIVEPG"})
+    @EnumSource(names = {"PATRONI_WITHOUT_AGENT", "CLOUDNATIVEPG"})
     void a_timeout_alone_gives_two_primaries(SimEngine engine) {
         SimEstate estate = Histories.first(Estate.Commits.ALONE, engine, Mutant.BROKEN_FENCE_TRUSTED, _ -> true);
         cutOffWithoutFence(estate);
@@ -67,7 +67,7 @@ class BrokenFenceTest {
     @Test
     void a_fence_that_works_again_is_trusted_again() {
         SimEstate estate = Histories.first(Estate.Commits.ALONE, SimEngine.PATRONI, Mutant.NONE, _ -> true);
-        Runnable repair = strike(estate, Fault.FENCE_BROKEN, atRest(estate));
+        Runnable repair = atRest(estate).fence.breaksBesideAgents(false, true);
         pass(estate, 20);
         assertFalse(estate.witness.record().orElseThrow().fenceWorks());
 
@@ -89,7 +89,11 @@ class BrokenFenceTest {
 
     private static SimCity withoutFence(SimEstate estate) {
         SimCity city = atRest(estate);
-        strike(estate, Fault.FENCE_BROKEN, city);
+        if (estate.scenario.engine() != SimEngine.PATRONI) {
+            strike(estate, Fault.FENCE_BROKEN, city);
+        } else {
+            city.fence.breaksBesideAgents(false, true);
+        }
         pass(estate, 20);
         assertTrue(city.fence.inEffect());
         return city;

@@ -72,19 +72,19 @@ class SynchronousHistoriesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ONE_RECEIPT_TOO_FEW, 3, POWER_CUT CITY_CUT_OFF",
-        "NO_REPLICA_RESTARTED, 4, BALANCER_LATE",
-        "COMPARE_NEWER_RECORD, 241, OPERATOR_HELD_UP OPERATOR_HELD_UP CITY_CUT_OFF UNRELIABLE_NETWORK",
-        "ANYONE_CONTENDS, 33, REPLICATION_CUT POWER_CUT CITY_CUT_OFF SWITCHOVER",
-        "ONE_SEAL_TOO_FEW, 242, CITY_CUT_OFF LINK_CUT REPLICATION_CUT"
+        "ONE_RECEIPT_TOO_FEW, 5, PATRONI, POWER_CUT CITY_CUT_OFF",
+        "NO_REPLICA_RESTARTED, 1, PATRONI, BALANCER_LATE",
+        "COMPARE_NEWER_RECORD, 241, PATRONI_WITHOUT_AGENT, OPERATOR_HELD_UP OPERATOR_HELD_UP CITY_CUT_OFF UNRELIABLE_NETWORK",
+        "ANYONE_CONTENDS, 42, PATRONI, REPLICATION_CUT POWER_CUT CITY_CUT_OFF SWITCHOVER",
+        "ONE_SEAL_TOO_FEW, 16, PATRONI, CITY_CUT_OFF LINK_CUT REPLICATION_CUT"
     })
-    void a_broken_protocol_is_caught(Mutant mutant, long seed, String faults) {
+    void a_broken_protocol_is_caught(Mutant mutant, long seed, SimEngine engine, String faults) {
         List<Fault> kinds = Histories.faults(faults);
         assertEquals(
                 Optional.empty(),
-                History.play(seed, 3, Estate.Commits.WAIT, Mutant.NONE, kinds, null)
+                History.play(seed, new SimEstate(seed, 3, Estate.Commits.WAIT, engine, Mutant.NONE, null), kinds)
                         .broken());
-        assertTrue(History.play(seed, 3, Estate.Commits.WAIT, mutant, kinds, null)
+        assertTrue(History.play(seed, new SimEstate(seed, 3, Estate.Commits.WAIT, engine, mutant, null), kinds)
                 .broken()
                 .filter(Witness.Violation.class::isInstance)
                 .isPresent());

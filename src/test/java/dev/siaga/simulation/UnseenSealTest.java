@@ -15,22 +15,31 @@ import org.junit.jupiter.api.Test;
  * others say what they have; then the way to that city is open again, for a moment.
  */
 class UnseenSealTest {
-    private static final long SEED = 5;
+    /** Whether a commit falls into that moment depends on the seed. */
+    private static final int SEEDS = 30;
 
     @Test
     void who_has_not_seen_its_patroni_stop_receiving_does_not_say_so() {
-        assertEquals(Optional.empty(), play(Mutant.NONE));
+        assertEquals(Optional.empty(), firstFailure(Mutant.NONE));
     }
 
     /** {@link Mutant#SEAL_UNSEEN} */
     @Test
     void else_a_write_is_acknowledged_that_nobody_counts_on() {
-        String why = play(Mutant.SEAL_UNSEEN).orElseThrow().getMessage();
+        String why = firstFailure(Mutant.SEAL_UNSEEN).orElseThrow().getMessage();
         assertTrue(why.startsWith("I1:") || why.startsWith("I4:"), why);
     }
 
-    private static Optional<Throwable> play(Mutant mutant) {
-        SimEstate estate = new SimEstate(SEED, 3, Estate.Commits.WAIT, mutant, null);
+    private static Optional<Throwable> firstFailure(Mutant mutant) {
+        return Histories.holdingOnBreach()
+                .limit(SEEDS)
+                .mapToObj(seed -> play(seed, mutant))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static Optional<Throwable> play(long seed, Mutant mutant) {
+        SimEstate estate = new SimEstate(seed, 3, Estate.Commits.WAIT, mutant, null);
         SimCity old = Histories.inStep(estate);
         SimCity slow = estate.cities.get((old.index + 1) % 3);
         Set<SimCity> told = new HashSet<>();

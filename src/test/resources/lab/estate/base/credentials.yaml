@@ -16,20 +16,12 @@ stringData:
   username: siaga
   password: lab-rest
 ---
-apiVersion: v1
-kind: Secret
-metadata: {name: orders-db-siaga, labels: {siaga.dev/for: patroni}}
-type: kubernetes.io/basic-auth
-stringData:
-  username: siaga
-  password: lab-siaga
----
 # Siaga reads no Secret that isn't granted to it by name: those that the CityClusters name.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: siaga-patroni}
 rules:
-  - {apiGroups: [""], resources: [secrets], resourceNames: [orders-db-rest, orders-db-siaga], verbs: [get]}
+  - {apiGroups: [""], resources: [secrets], resourceNames: [orders-db-rest], verbs: [get]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -59,10 +59,6 @@ spec:
             periodSeconds: 1
             timeoutSeconds: 2
             failureThreshold: 600
-          # Ends a frozen member, with nobody's help, before another city may be promoted: that is loop_wait 2 + 2 x retry_timeout 3 + 2 =
-          # 10 s after the permit's end, and one that freezes while the permit runs lives for at most
-          #   1 (period) + 2 x 2 (two more questions, each waiting for the timeout of the last) + 2 (timeout) + 1 (the kubelet's turn) + 2
-          #   (the shortest time that a kubelet leaves between SIGTERM and SIGKILL) = 10 s.
           # Only a Patroni that answers nothing for 6 s is ended. While the API server is away /liveness goes on saying 200: it asks only
           # whether Patroni's loop has turned within the ttl.
           livenessProbe:

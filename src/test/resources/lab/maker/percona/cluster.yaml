@@ -49,12 +49,12 @@ spec:
     type: LoadBalancer
     annotations: {metallb.io/loadBalancerIPs: 10.{{number}}.254.11}
     loadBalancerSourceRanges: [10.0.0.0/8]
-  patroni: # with the agents these are Patroni's defaults
-    leaderLeaseDurationSeconds: {{ttl}}
-    syncPeriodSeconds: {{loopWait}}
+  patroni: # these are Patroni's defaults
+    leaderLeaseDurationSeconds: 30
+    syncPeriodSeconds: 10
     createReplicaMethods: [basebackup]
     dynamicConfiguration:
-      retry_timeout: {{retryTimeout}}
+      retry_timeout: 10
       postgresql:
         use_slots: true
         parameters: {max_connections: 50, max_slot_wal_keep_size: 512MB, max_wal_size: 256MB, wal_keep_size: 128MB, shared_buffers: 16MB}

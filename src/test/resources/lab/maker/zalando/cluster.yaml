@@ -31,7 +31,7 @@ spec:
   postgresql:
     version: "{{postgres}}"
     parameters: {max_connections: "50"}
-  patroni: { {{timing}}initdb: {encoding: UTF8, locale: C.UTF-8, data-checksums: "true"} }
+  patroni: {initdb: {encoding: UTF8, locale: C.UTF-8, data-checksums: "true"}}
   env: [{name: ALLOW_NOSSL, value: "true"}] # the lab's clients speak without TLS
   enableMasterLoadBalancer: true
   masterServiceAnnotations: {metallb.io/loadBalancerIPs: 10.{{number}}.254.10}

@@ -79,8 +79,7 @@ public final class DemoMain {
                 .filter(word -> !Set.of(KEEP, STANDARD, "fast", "2", "3").contains(word))
                 .findFirst()
                 .map(Maker::named)
-                .orElse(Maker.MANIFESTS)
-                .withAgents();
+                .orElse(Maker.MANIFESTS);
         try (var running = RunningEstate.startWithProbesFirst(Path.of(args[0]), layout(words), maker, progress)) {
             Verdict verdict;
             try (var _ = new Narrator(running, progress)) {

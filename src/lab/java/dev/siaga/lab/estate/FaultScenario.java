@@ -104,6 +104,10 @@ abstract class FaultScenario {
     void whole(TestInfo scenario) {
         old = running.settle();
         KeptCopies.remove(lab());
+        if (!maker().equals(Maker.WITHOUT_AGENTS)) {
+            new FenceWatch(running).awaitSound(old);
+        }
+
         running.awaitWrites(lab().everyCity(), toHeal());
         epoch = running.policies().epoch();
         handovers = running.judges().probe().handovers().size();

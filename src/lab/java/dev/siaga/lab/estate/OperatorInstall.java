@@ -138,9 +138,9 @@ public final class OperatorInstall {
 
     private static String optionalFields(Layout layout, Maker maker) {
         boolean cloudNativePg = maker.name().equals("cloudnativepg");
-        var discard = maker.hasGuards() ? "" : "  discard: Delete\n";
+
         var timing = layout.defaultPolicy() && !cloudNativePg ? "" : "  " + maker.timing() + "\n";
-        return discard + timing + (layout.defaultPolicy() ? "" : SHORT_TIMEOUTS.filled(Map.of()));
+        return timing + (layout.defaultPolicy() ? "" : SHORT_TIMEOUTS.filled(Map.of()));
     }
 
     private static Map<String, String> wordsOf(Lab lab, Maker maker, City city, Template... parts) {

@@ -223,6 +223,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
         }
         return estate.primary()
                 .filter(primary -> policies.isSettled(primary.city())
+                        && agentsAreVerified(primary.city())
                         && estate.isStreaming(primary.city())
                         && UnusedSlots.at(lab, primary).isEmpty())
                 .map(DatabaseMember::city);
@@ -318,5 +319,13 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
         judges.close();
         estate.close();
         lab.close();
+    }
+
+    /** The agents get their deadlines a moment after the adoption. Until then a failover would wait for a human. */
+    private boolean agentsAreVerified(City primary) {
+        return estate.maker().equals(Maker.WITHOUT_AGENTS)
+                || policies.condition(primary, "Fenced")
+                        .filter(fenced -> fenced.getReason().equals("AgentUnverified"))
+                        .isEmpty();
     }
 }

@@ -13,7 +13,7 @@ final class Agents {
     private Agents() {}
 
     static AgentPatch patch(boolean endpoints, String scopeLabel) {
-        return new AgentPatch(Release.THIS.image(), endpoints, scopeLabel);
+        return new AgentPatch(Release.THIS.image(), "siaga-system", endpoints, scopeLabel);
     }
 
     /** The documents, with the patch merged into the one of this kind. */

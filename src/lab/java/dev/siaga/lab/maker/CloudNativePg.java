@@ -51,7 +51,7 @@ public final class CloudNativePg implements Maker {
                 "number", Integer.toString(city.number()),
                 "authority", indented(authority.certificate(), 4),
                 "key", indented(authority.key(), 4),
-                "podPatch", indented(AgentSidecar.patch(Release.THIS.image(), RETRY_TIMEOUT), 6),
+                "podPatch", indented(AgentSidecar.patch(Release.THIS.image(), "siaga-system", RETRY_TIMEOUT), 6),
                 "postgres", tools.get("SIAGA_POSTGRES_VERSION"),
                 "primary", cluster(first),
                 "bootstrap",
@@ -128,10 +128,5 @@ public final class CloudNativePg implements Maker {
     @Override
     public boolean restartsNewPrimary() {
         return true;
-    }
-
-    @Override
-    public Maker withAgents() {
-        return this;
     }
 }

@@ -13,11 +13,14 @@ import java.util.stream.Collectors;
  */
 public interface Maker {
     /** The lab's own manifests, and nobody's operator. */
-    Maker MANIFESTS = new OwnManifests(false);
+    Maker MANIFESTS = new OwnManifests(true);
+
+    /** The same, as a user has it who is yet to add the fencing agent. */
+    Maker WITHOUT_AGENTS = new OwnManifests(false);
 
     /** The makers that {@code make demo MAKER=} knows. */
     static List<Maker> all() {
-        return List.of(new Zalando(false), new Percona(false), new CloudNativePg());
+        return List.of(new Zalando(), new Percona(), new CloudNativePg());
     }
 
     /** Finds one of them by its name. */
@@ -31,14 +34,6 @@ public interface Maker {
 
     /** As Siaga calls it, too. */
     String name();
-
-    /** The same, with the fencing agent in each Pod from the start. */
-    Maker withAgents();
-
-    /** Whether the members have the guard scripts, so that Siaga needn't ask before a rewind. */
-    default boolean hasGuards() {
-        return true;
-    }
 
     /** The set of tools/nodes/catalog.py that its labs need. */
     default String images() {

@@ -13,7 +13,7 @@ record OwnManifests(boolean agents) implements Maker {
 
     @Override
     public String name() {
-        return "manifests";
+        return agents ? "manifests" : "manifests-without-agents";
     }
 
     @Override
@@ -68,16 +68,11 @@ record OwnManifests(boolean agents) implements Maker {
 
     @Override
     public String database(City city) {
-        return "patroni: {scope: orders-db, credentialsSecret: orders-db-rest, postgresSecret: orders-db-siaga}";
+        return "patroni: {scope: orders-db, credentialsSecret: orders-db-rest}";
     }
 
     @Override
     public boolean tellsLogEnd() {
         return true;
-    }
-
-    @Override
-    public Maker withAgents() {
-        return new OwnManifests(true);
     }
 }

@@ -22,12 +22,7 @@ final class Percona implements Maker {
     private static final Template OPERATOR = Template.read(MANIFESTS + "operator.yaml");
     private static final Duration TO_CREATE = Duration.ofSeconds(90);
 
-    private final boolean agents;
     private final Credentials root = new CertificateAuthority("orders-db").credentials();
-
-    Percona(boolean agents) {
-        this.agents = agents;
-    }
 
     @Override
     public String name() {
@@ -44,12 +39,6 @@ final class Percona implements Maker {
         var first = all.getFirst();
         var standby = "\n  standby: {enabled: true, host: %s, port: 5432}".formatted(Maker.streamIp(first));
         var cluster = CLUSTER.filled(Map.of(
-                "ttl",
-                agents ? "30" : "20",
-                "loopWait",
-                agents ? "10" : "2",
-                "retryTimeout",
-                agents ? "10" : "3",
                 "city",
                 city.name(),
                 "number",
@@ -76,12 +65,10 @@ final class Percona implements Maker {
                     operator,
                     Files.writeString(
                             folder.resolve("cluster.yaml"),
-                            agents
-                                    ? Agents.patched(
-                                            cluster,
-                                            "PerconaPGCluster",
-                                            Agents.patch(true, "postgres-operator.crunchydata.com/patroni")::ofPercona)
-                                    : cluster));
+                            Agents.patched(
+                                    cluster,
+                                    "PerconaPGCluster",
+                                    Agents.patch(true, "postgres-operator.crunchydata.com/patroni")::ofPercona)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -113,17 +100,7 @@ final class Percona implements Maker {
 
     @Override
     public boolean tellsLogEnd() {
-        return agents;
-    }
-
-    @Override
-    public boolean hasGuards() {
-        return agents;
-    }
-
-    @Override
-    public Maker withAgents() {
-        return new Percona(true);
+        return true;
     }
 
     @Override

@@ -14,12 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Zalando's postgres-operator: the real one runs in each city and makes the cluster from a {@code postgresql} resource. Its images have stand-ins. */
-record Zalando(boolean agents) implements Maker {
+record Zalando() implements Maker {
     private static final Template OPERATOR = Template.read("src/test/resources/lab/maker/zalando/operator.yaml");
     private static final Template CLUSTER = Template.read("src/test/resources/lab/maker/zalando/cluster.yaml");
-
-    /** The operator enforces these. With the agents, Patroni keeps its defaults. */
-    private static final String TIMING = "ttl: 20, loop_wait: 2, retry_timeout: 3, ";
 
     private static final Duration TO_CREATE = Duration.ofSeconds(90);
 
@@ -41,8 +38,6 @@ record Zalando(boolean agents) implements Maker {
         try {
             var operator = Files.createDirectories(folder.resolve("operator")).toRealPath();
             var documents = CLUSTER.filled(Map.of(
-                    "timing",
-                    agents ? "" : TIMING,
                     "number",
                     Integer.toString(city.number()),
                     "postgres",
@@ -51,9 +46,7 @@ record Zalando(boolean agents) implements Maker {
                     city.equals(first) ? "" : standby));
             var cluster = Files.writeString(
                     folder.resolve("cluster.yaml"),
-                    agents
-                            ? Agents.patched(documents, "postgresql", Agents.patch(true, "cluster-name")::ofZalando)
-                            : documents);
+                    Agents.patched(documents, "postgresql", Agents.patch(true, "cluster-name")::ofZalando));
             return List.of(
                     manifests.resolve("postgresql.crd.yaml"),
                     OPERATOR.overlay(
@@ -83,17 +76,7 @@ record Zalando(boolean agents) implements Maker {
 
     @Override
     public boolean tellsLogEnd() {
-        return agents;
-    }
-
-    @Override
-    public boolean hasGuards() {
-        return agents;
-    }
-
-    @Override
-    public Maker withAgents() {
-        return new Zalando(true);
+        return true;
     }
 
     /** Waits until the operator has created the role and the database. */

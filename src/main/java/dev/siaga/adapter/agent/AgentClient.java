@@ -9,40 +9,59 @@ import dev.siaga.adapter.wire.Reach;
 import dev.siaga.adapter.wire.RestClients;
 import io.fabric8.kubernetes.api.model.Pod;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.core.Response;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Asks the fencing agent of an instance. */
+/** Asks the fencing agent of a member. Each failure has the reason why this Pod's own agent hasn't done what was asked. */
 @Singleton
 public class AgentClient {
     public static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int LONGEST_ANSWER = 262_144;
-    private static final int OK = 200;
 
     private final KeptClients<Duration, AgentApi> clients = new KeptClients<>();
     private final BoundedExchange exchange = new BoundedExchange(LONGEST_ANSWER);
     private final Reach reach;
 
-    public AgentClient(Reach reach) {
+    private final AgentTokens tokens;
+
+    public AgentClient(Reach reach, AgentTokens tokens) {
         this.reach = reach;
+        this.tokens = tokens;
     }
 
-    /**
-     * @param recheck has an agent that was refused ask the API server again first, because the city has a new permit
-     * @throws IOException with the reason why this Pod's own agent hasn't answered
-     */
+    /** @param recheck has an agent that was refused ask the API server again first, because the city has a new permit */
     public AgentStatus status(Pod pod, boolean recheck) throws IOException {
-        return ask(pod, recheck ? "?recheck" : "", AgentStatus::parse);
+        return ask(pod, recheck ? "/status?recheck" : "/status", AgentStatus::parse);
     }
 
-    /** @throws IOException with the reason why this Pod's own agent hasn't answered */
     public FenceStatus fence(Pod pod) throws IOException {
-        return ask(pod, "", FenceStatus::parse);
+        return ask(pod, "/status", FenceStatus::parse);
+    }
+
+    public DatabaseStatus database(Pod pod) throws IOException {
+        return ask(
+                pod,
+                "/database",
+                answer -> DatabaseStatus.parse(
+                        answer.object("database").orElseThrow(() -> new MalformedAnswer("no database"))));
+    }
+
+    /** Returns when the checkpoint has ended. */
+    public void checkpoint(Pod pod, Duration timeout) throws IOException {
+        send(pod, AgentApi::post, "/checkpoint", timeout);
+    }
+
+    /** From now on the agent ends each logical walsender, until the shutdown or for {@link AgentStatus#ENDS_CONSUMERS_FOR}. */
+    public void endConsumers(Pod pod) throws IOException {
+        send(pod, AgentApi::post, "/end-consumers", TIMEOUT);
     }
 
     public static boolean hasAgent(Pod pod) {
@@ -56,19 +75,19 @@ public class AgentClient {
         return !pods.isEmpty() && pods.stream().allMatch(AgentClient::hasAgent);
     }
 
-    private <T> T ask(Pod pod, String query, Function<Fields, T> parse) throws IOException {
+    private interface Method {
+        Response call(AgentApi api, String address, String authorization);
+    }
+
+    private <T> T ask(Pod pod, String target, Function<Fields, T> parse) throws IOException {
         try {
-            Fields answer = get(address(pod, query));
-            if (!FenceStatus.parse(answer).podUid().equals(pod.getMetadata().getUid())) {
-                throw new IOException("the agent of another Pod answers at its address");
-            }
-            return parse.apply(answer);
+            return parse.apply(send(pod, AgentApi::get, target, TIMEOUT));
         } catch (MalformedAnswer e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private URI address(Pod pod, String query) throws IOException {
+    private URI address(Pod pod, String target) throws IOException {
         String ip = pod.getStatus().getPodIP();
         if (!hasAgent(pod)) {
             throw new IOException("the Pod has no container " + AgentStatus.CONTAINER);
@@ -79,18 +98,41 @@ public class AgentClient {
         if (reach.forbids(InetAddress.ofLiteral(ip))) {
             throw new IOException("siaga.reach.forbidden closes its address: open that network");
         }
-        return URI.create(
-                "http://%s:%d/status%s".formatted(ip.contains(":") ? "[" + ip + "]" : ip, AgentStatus.PORT, query));
+        return URI.create("http://%s:%d%s".formatted(ip.contains(":") ? "[" + ip + "]" : ip, AgentStatus.PORT, target));
     }
 
-    private Fields get(URI address) throws IOException {
+    private Fields send(Pod pod, Method method, String target, Duration timeout) throws IOException {
+        URI address = address(pod, target);
+        String namespace = pod.getMetadata().getNamespace();
+        String authorization = "Bearer " + tokens.of(namespace);
         AgentApi api = clients.by(
-                TIMEOUT, within -> RestClients.to(address, within, within).build(AgentApi.class));
-        return switch (exchange.perform(() -> api.get(address.toString()), TIMEOUT)) {
+                timeout, within -> RestClients.to(address, TIMEOUT, within).build(AgentApi.class));
+        return switch (exchange.perform(() -> method.call(api, address.toString(), authorization), timeout)) {
             case HttpOutcome.Failed failed -> throw new IOException(failed.reason());
             case HttpOutcome.Replied reply
-            when reply.status() != OK -> throw new IOException("refused with " + reply.status());
-            case HttpOutcome.Replied reply -> Fields.parse(reply.body());
+            when reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED -> {
+                tokens.refused(namespace);
+                throw new IOException("it refuses the operator's token: read its log, and check its variable "
+                        + AgentContainer.OPERATOR_NAMESPACE);
+            }
+            case HttpOutcome.Replied reply
+            when reply.status() != HttpURLConnection.HTTP_OK -> throw new IOException("refused with " + reply.status());
+            case HttpOutcome.Replied reply -> own(pod, reply.body());
         };
+    }
+
+    private static Fields own(Pod pod, byte[] body) throws IOException {
+        try {
+            Fields answer = Fields.parse(body);
+            if (!answer.text("podUid").equals(Optional.of(pod.getMetadata().getUid()))) {
+                throw new IOException("the agent of another Pod answers at its address");
+            }
+            if (answer.has("failure")) {
+                throw new IOException("%.300s".formatted(answer.text("failure").orElse("")));
+            }
+            return answer;
+        } catch (MalformedAnswer e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 }

@@ -15,6 +15,9 @@ public final class AgentContainer {
     /** Where the database's container mounts the launcher: the first folder of the usual PATH, which a patch can't extend. */
     public static final String LAUNCHER_PATH = "/usr/local/sbin";
 
+    /** The variable that names the namespace of the only operator that the agent answers. */
+    public static final String OPERATOR_NAMESPACE = "OPERATOR_NAMESPACE";
+
     private static final int STARTUP_SECONDS = 120;
 
     private AgentContainer() {}
@@ -30,9 +33,11 @@ public final class AgentContainer {
      * Its liveness probe is patient, because a restart on a busy Node takes longer than a permit lasts.
      *
      * @param image Siaga's own
+     * @param operators the operator's namespace
      * @param clusterLabel the Pod's label that names its Cluster, or Patroni's scope
      */
-    public static ObjectNode of(String image, List<String> options, String clusterLabel, String volume) {
+    public static ObjectNode of(
+            String image, String operators, List<String> options, String clusterLabel, String volume) {
         ObjectNode agent = JsonNodeFactory.instance
                 .objectNode()
                 .put("name", AgentStatus.CONTAINER)
@@ -43,6 +48,7 @@ public final class AgentContainer {
         field(agent, "CLUSTER_NAME", "metadata.labels['%s']".formatted(clusterLabel));
         field(agent, "POD_NAME", "metadata.name");
         field(agent, "POD_UID", "metadata.uid");
+        agent.withArray("/env").addObject().put("name", OPERATOR_NAMESPACE).put("value", operators);
         probe(agent, "startupProbe").put("periodSeconds", 1).put("failureThreshold", STARTUP_SECONDS);
         probe(agent, "livenessProbe")
                 .put("periodSeconds", 5)

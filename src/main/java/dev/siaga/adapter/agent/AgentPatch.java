@@ -11,9 +11,10 @@ import java.util.List;
  * in the Pod itself, so a Pod works both before and after it, and the patch can be taken back.
  *
  * @param image Siaga's own
+ * @param operators the operator's namespace
  * @param endpoints whether Patroni's leader lock is an Endpoints object, and not a ConfigMap
  */
-public record AgentPatch(String image, boolean endpoints, String scopeLabel) {
+public record AgentPatch(String image, String operators, boolean endpoints, String scopeLabel) {
     private static final String VOLUME = AgentStatus.CONTAINER;
 
     /** Percona adds no volume for an init container, but each of its Pods has this one in memory. */
@@ -59,7 +60,7 @@ public record AgentPatch(String image, boolean endpoints, String scopeLabel) {
     private ObjectNode agent(String volume) {
         List<String> options =
                 List.of("--patroni-lock=" + (endpoints ? "endpoints" : "configmaps"), "--scope-label=" + scopeLabel);
-        return AgentContainer.of(image, options, scopeLabel, volume);
+        return AgentContainer.of(image, operators, options, scopeLabel, volume);
     }
 
     /** The variables hold also where Patroni isn't started by its name on the PATH. */

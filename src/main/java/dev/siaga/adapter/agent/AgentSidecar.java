@@ -23,10 +23,14 @@ public final class AgentSidecar {
     private AgentSidecar() {}
 
     /** @param image Siaga's own */
-    public static String patch(String image, Duration retryTimeout) {
+    public static String patch(String image, String operators, Duration retryTimeout) {
         String volume = AgentStatus.CONTAINER;
         ObjectNode agent = AgentContainer.of(
-                image, List.of("--retry-timeout=%ds".formatted(retryTimeout.toSeconds())), "cnpg.io/cluster", volume);
+                image,
+                operators,
+                List.of("--retry-timeout=%ds".formatted(retryTimeout.toSeconds())),
+                "cnpg.io/cluster",
+                volume);
         mount(agent, "pgdata", "/var/lib/postgresql/data");
         mount(agent, "scratch-data", "/controller");
         mount(agent, ACCOUNT_VOLUME, "/var/run/secrets/kubernetes.io/serviceaccount");

@@ -30,6 +30,12 @@ public record AgentStatus(
     public static final int PORT = 8018;
     public static final String CONTAINER = "siaga-agent";
 
+    /** The only ServiceAccount that an agent answers. */
+    public static final String OPERATOR_ACCOUNT = "siaga";
+
+    /** As long as Patroni's clean shutdown may take in a switchover. */
+    public static final Duration ENDS_CONSUMERS_FOR = Duration.ofSeconds(20);
+
     public enum State {
         NO_DATA,
         STOPPED,
@@ -37,6 +43,11 @@ public record AgentStatus(
         RUNNING,
         UNRESPONSIVE,
         STOPPING
+    }
+
+    /** A token has one for each namespace, so that a Pod can't use it against the agents of another. */
+    public static String audience(String namespace) {
+        return CONTAINER + "/" + namespace;
     }
 
     public static AgentStatus parse(Fields answer) {

@@ -6,6 +6,7 @@ import dev.siaga.rules.failover.model.CommitSettings;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.TimelineHistory;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,8 @@ public record DatabaseStatus(
         Optional<Lsn> oldestWal,
         CommitSettings.Read commits,
         Followers followers,
-        Optional<Standby> standby) {
+        Optional<Standby> standby,
+        Optional<Stall> stall) {
     private static final Pattern HISTORY_LINE =
             Pattern.compile("(?m)^(\\d{1,10})\\t([0-7]?[0-9A-F]{1,7})/([0-9A-F]{1,8})\\t");
 
@@ -53,10 +55,13 @@ public record DatabaseStatus(
             Optional<String> disconnectMarker,
             Optional<Instant> lastCommit) {}
 
+    /** A primary answers, but can't commit. */
+    public record Stall(String cause, Duration lasted) {}
+
     /** A row of {@code pg_stat_replication}. */
     public record Sender(String name, boolean streaming, boolean synchronous) {}
 
-    static DatabaseStatus parse(Fields answer) {
+    public static DatabaseStatus parse(Fields answer) {
         return new DatabaseStatus(
                 answer.text("systemIdentifier").orElseThrow(() -> new MalformedAnswer("no systemIdentifier")),
                 answer.text("startedAt").orElse(""),
@@ -78,7 +83,11 @@ public record DatabaseStatus(
                                         row.text("name").orElse(""), row.flag("streaming"), row.flag("synchronous"))))
                         .withConsumers(Set.copyOf(
                                 answer.list("consumers", row -> row.text("name").orElse("")))),
-                answer.object("standby").map(DatabaseStatus::standby));
+                answer.object("standby").map(DatabaseStatus::standby),
+                answer.object("stall")
+                        .map(stall -> new Stall(
+                                "%.100s".formatted(stall.text("cause").orElse("")),
+                                Duration.ofMillis(AgentStatus.required(stall, "millis")))));
     }
 
     private static Standby standby(Fields answer) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /** The guard scripts for the database's Pods, as this version ships them. */
 public final class GuardScripts {
     private static final List<String> FILES =
-            List.of("guard-promotion.py", "guard-rewind.sh", "keep-wal.py", "log-end.py", "lost-transactions.py");
+            List.of("guard-rewind.sh", "keep-wal.py", "log-end.py", "lost-transactions.py");
 
     private GuardScripts() {}
 

@@ -2,9 +2,6 @@ package dev.siaga.adapter.cloudnativepg;
 
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.EngineTraits;
-import dev.siaga.rules.failover.model.Member;
-import dev.siaga.rules.failover.model.Observation;
-import dev.siaga.rules.failover.model.PromotionProtection;
 import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 
@@ -52,13 +49,6 @@ public final class CloudNativePgTraits implements EngineTraits {
     }
 
     @Override
-    public PromotionProtection promotionProtection(Observation seen, Timing timing) {
-        return seen.members().stream().anyMatch(Member.Running.class::isInstance)
-                ? new PromotionProtection.Agent()
-                : new PromotionProtection.Unknown();
-    }
-
-    @Override
     public boolean overwritesSyncStandbyNames(String operator) {
         return false;
     }
@@ -66,11 +56,6 @@ public final class CloudNativePgTraits implements EngineTraits {
     @Override
     public String ownSyncReplication() {
         return "this city's Cluster has synchronous replication of its own, which Siaga doesn't replace: remove spec.postgresql.synchronous, minSyncReplicas and maxSyncReplicas";
-    }
-
-    @Override
-    public String livenessProbeTarget() {
-        return "the container siaga-agent";
     }
 
     @Override

@@ -161,9 +161,9 @@ public enum Maker {
         };
     }
 
-    /** Whether its users can give the members a liveness probe with every version of it. Zalando's can from 2.0 on. */
-    public boolean probes() {
-        return this != ZALANDO;
+    /** Crunchy's operator offers no way to put the launcher on the PATH. So there Patroni alone must stop a primary. */
+    public boolean fencedByPatroni() {
+        return this == CRUNCHY;
     }
 
     /** The label that carries Patroni's scope. */

@@ -78,24 +78,20 @@ final class Parsing {
                 seconds(answer, "retry_timeout", RETRY_TIMEOUT),
                 answer.looseFlag("pause"),
                 answer.looseFlag("failsafe_mode"),
+                answer.object("postgresql")
+                        .flatMap(section -> section.text("before_stop"))
+                        .filter(script -> !script.isBlank())
+                        .isPresent(),
                 answer.object("standby_cluster").flatMap(Parsing::standbyCluster),
                 answer.object("slots").map(Fields::names).map(Set::copyOf).orElse(Set.of()),
                 writes(answer),
-                awaited(answer),
-                new Observation.Scripts(script(answer, "before_stop"), script(answer, "pre_promote")));
+                awaited(answer));
     }
 
     static boolean decodesLogically(byte[] config) {
         return parameter(Fields.parse(config), "wal_level")
                 .filter("logical"::equalsIgnoreCase)
                 .isPresent();
-    }
-
-    /** A program that Patroni waits for. */
-    private static Optional<String> script(Fields answer, String name) {
-        return answer.object("postgresql")
-                .flatMap(postgresql -> postgresql.word(name))
-                .filter(command -> !command.isBlank());
     }
 
     private static Observation.SyncStandbyNames awaited(Fields answer) {

@@ -19,11 +19,11 @@ public record PatroniConfig(
         Duration retryTimeout,
         boolean paused,
         boolean failsafeMode,
+        boolean beforeStop,
         Optional<StandbyCluster> standbyCluster,
         Set<String> slots,
         Observation.Writes writes,
-        Observation.SyncStandbyNames awaited,
-        Observation.Scripts scripts) {
+        Observation.SyncStandbyNames awaited) {
 
     public PatroniConfig {
         slots = Set.copyOf(slots);
@@ -32,6 +32,11 @@ public record PatroniConfig(
     /** Whether this configuration allows logical consumers. Patroni takes {@code wal_level} from nowhere else. */
     public static boolean decodesLogically(byte[] json) {
         return Parsing.decodesLogically(json);
+    }
+
+    /** Whether Patroni may leave a primary running after it has lost its lock. It waits for {@code before_stop} without a limit. */
+    public boolean outlivesItsLock() {
+        return failsafeMode || beforeStop;
     }
 
     /** What Patroni keeps in Kubernetes: the JSON that its REST API answers. Throws {@code MalformedAnswer} for what isn't that. */

@@ -1,7 +1,6 @@
 package dev.siaga.adapter.patroni;
 
 import dev.siaga.rules.failover.model.Observation;
-import dev.siaga.rules.failover.model.PromotionProtection;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.words.Longer;
 import java.time.Duration;
@@ -9,21 +8,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * When and how soon Patroni stops a primary. The fence relies on it to do that when it may not renew its lock:
- * whatever lets it go on without the lock, or stop later than other cities expect, breaks the fence.
- */
+/** How soon Patroni demotes a primary by itself, and the settings with which its city may not be promoted. */
 public final class PatroniFence {
     private static final Duration LEAST_TTL = Duration.ofSeconds(20);
     private static final Duration LEAST_LOOP_WAIT = Duration.ofSeconds(1);
     private static final Duration LEAST_RETRY_TIMEOUT = Duration.ofSeconds(3);
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
-
-    /** The name of the samples' hook, and for how long it lets a lock go without a renewal. */
-    private static final Pattern HOOK = Pattern.compile("guard-promotion\\S*\\s.*--after[ =](\\d{1,6})(\\s|$)");
-
-    /** From the end of that time to the signal: the hook looks every half second, and waits a second for an answer. */
-    private static final Duration HOOKS_TURN = Duration.ofSeconds(2);
 
     private PatroniFence() {}
 
@@ -46,79 +36,30 @@ public final class PatroniFence {
                 Longer.of(ttl, LEAST_TTL), wait, retry, loop.plus(retry).plus(renewal));
     }
 
-    /** Judges by Patroni's configuration; what an immediate stop takes is part of the grace. */
-    public static PromotionProtection promotionProtection(Observation observation, Timing timing) {
-        if (timing.watchdogRequired()) {
-            return new PromotionProtection.Watchdog();
-        }
-        if (observation.settings().isEmpty()) {
-            return new PromotionProtection.Unknown();
-        }
-        Duration most =
-                timing.demotionGrace(observation).minus(timing.stopMargin()).minus(HOOKS_TURN);
-        Optional<Duration> after = observation
-                .settings()
-                .flatMap(settings -> settings.scripts().prePromote())
-                .map(HOOK::matcher)
-                .filter(Matcher::find)
-                .map(found -> Duration.ofSeconds(Long.parseLong(found.group(1))));
-        return after.<PromotionProtection>map(time -> time.compareTo(most) > 0
-                        ? new PromotionProtection.TooSlow(time, most)
-                        : new PromotionProtection.Hook(time))
-                .orElseGet(() -> new PromotionProtection.NoHook(most));
-    }
-
     /**
      * Why this city may not be promoted with Patroni's settings, with the remedy.
      *
      * @param place where a setting is to be changed so that nobody undoes it, such as " in spec.patroni"; empty if in Patroni itself
-     * @param agents whether fencing agents stop the primary. Then it doesn't matter whether Patroni does, or how soon
+     * @param agents whether fencing agents stop the primary. Then it doesn't matter whether Patroni does
      */
     public static Optional<String> fault(Observation.Settings settings, Timing timing, String place, boolean agents) {
-        return failsToStop(settings, timing, place, agents)
-                .or(() -> Optional.of("Patroni is paused, so it promotes nobody: run patronictl resume")
-                        .filter(_ -> settings.paused()))
-                .or(() -> tooSlow(settings, timing, place).filter(_ -> !agents))
-                .or(() -> tooOld(settings));
-    }
-
-    /** The faults with which a primary may outlast the fence grace. A slow Patroni is none: the grace grows with it. */
-    public static Optional<String> failsToStop(
-            Observation.Settings settings, Timing timing, String place, boolean agents) {
-        return outlivesItsLock(settings, place).filter(_ -> !agents).or(() -> wrongClock(settings, timing));
-    }
-
-    private static Optional<String> outlivesItsLock(Observation.Settings settings, String place) {
-        if (settings.failsafe()) {
+        if (settings.paused()) {
+            return Optional.of("Patroni is paused, so it promotes nobody: run patronictl resume");
+        }
+        if (settings.failsafe() && !agents) {
             return Optional.of(
-                    "Patroni's failsafe_mode is on, so it stays primary without its lock: set failsafe_mode: false"
+                    "Patroni has failsafe_mode or postgresql.before_stop, so without the fencing agent nothing is sure to stop a primary: remove before_stop, and set failsafe_mode: false"
                             + place);
         }
-        if (settings.paused()) {
-            return Optional.of("Patroni is paused, so it doesn't demote itself: run patronictl resume");
-        }
-
-        if (settings.scripts().beforeStop().isPresent()) {
-            return Optional.of(
-                    "Patroni runs postgresql.before_stop before it stops a primary, and waits for it without a limit: remove it (patronictl edit-config), and let the callback on_stop do what it did");
-        }
-        return Optional.empty();
+        return wrongClock(settings, timing).or(() -> tooOld(settings));
     }
 
-    private static Optional<String> wrongClock(Observation.Settings settings, Timing timing) {
+    /** An agent reads the permit's end by its own clock, so a wrong one breaks the fence. */
+    public static Optional<String> wrongClock(Observation.Settings settings, Timing timing) {
         if (settings.clockSkew().compareTo(timing.margin()) > 0) {
             return Optional.of(
                     "the clock of a Patroni member differs from the operator's by %.1f s or more, beyond lease.margin: synchronise the nodes' clocks"
                             .formatted(settings.clockSkew().toMillis() / 1000.0));
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<String> tooSlow(Observation.Settings settings, Timing timing, String place) {
-        if (settings.timing().slowerThan(timing.lock())) {
-            return Optional.of(
-                    "Patroni's ttl, loop_wait or retry_timeout is longer than the policy's patroni section says: lower it%s, or raise it in the policy of every city"
-                            .formatted(place));
         }
         return Optional.empty();
     }

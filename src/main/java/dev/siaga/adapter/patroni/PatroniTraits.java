@@ -3,9 +3,6 @@ package dev.siaga.adapter.patroni;
 import dev.siaga.rules.failover.model.EngineTraits;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Member.State;
-import dev.siaga.rules.failover.model.Observation;
-import dev.siaga.rules.failover.model.PromotionProtection;
-import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -42,11 +39,6 @@ public final class PatroniTraits implements EngineTraits {
     }
 
     @Override
-    public PromotionProtection promotionProtection(Observation seen, Timing timing) {
-        return PatroniFence.promotionProtection(seen, timing);
-    }
-
-    @Override
     public boolean overwritesSyncStandbyNames(String operator) {
         return Maker.of(operator)
                 .filter(maker -> maker.moves() != Maker.Moves.BY_PATRONI)
@@ -56,11 +48,6 @@ public final class PatroniTraits implements EngineTraits {
     @Override
     public String ownSyncReplication() {
         return "Patroni's own synchronous_mode is on in this city and names other standbys: patronictl edit-config --set synchronous_mode=false";
-    }
-
-    @Override
-    public String livenessProbeTarget() {
-        return "Patroni's container";
     }
 
     @Override

@@ -53,6 +53,10 @@ public record Upkeep(ObjectNode document) {
                 && !configuration.path("postgresql").path("use_slots").asBoolean(true)) {
             document.withObject("/postgresql").put("use_slots", true);
         }
+        // The guard scripts have no such hook, and Patroni promotes nobody if its hook fails.
+        if (namesRemovedHook(configuration)) {
+            document.withObject("/postgresql").putNull("pre_promote");
+        }
         // By PostgreSQL's default, the slot of a city that stays away holds WAL until the disk is full.
         if (!slots.isEmpty() && !configuration.at("/postgresql/parameters").hasNonNull(SLOT_LIMIT)) {
             slotLimit
@@ -61,6 +65,11 @@ public record Upkeep(ObjectNode document) {
                             document.withObject("/postgresql/parameters").put(SLOT_LIMIT, (bytes >> 20) + "MB"));
         }
         return document;
+    }
+
+    /** The samples of commit 202e1d7d wrote it into the dynamic configuration. */
+    public static boolean namesRemovedHook(JsonNode configuration) {
+        return configuration.at("/postgresql/pre_promote").asText().contains("guard-promotion.py");
     }
 
     /** Patroni goes by the first of these that isn't empty, and by no other. */

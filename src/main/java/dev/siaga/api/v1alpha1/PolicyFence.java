@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.Size;
 public record PolicyFence(
         @Default("false")
         @JsonPropertyDescription(
-                "True when every Patroni member runs with a required watchdog: the wait is then Patroni's ttl, within which a frozen node is reset. False: stopMargin where the fencing agents guard every member. Otherwise the longer of loop_wait and retry_timeout, plus 2 * retry_timeout + stopMargin, within which a running Patroni stops.")
+                "True when every Patroni member runs with a required watchdog, which resets a frozen machine. The fence grace is then Patroni's ttl. False: it is stopMargin.")
         Boolean watchdogRequired,
 
         @Default("2s")

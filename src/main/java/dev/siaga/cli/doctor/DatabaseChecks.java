@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What PostgreSQL itself does after a restart or a failover, and whether Siaga can verify its settings. */
+/** What PostgreSQL itself does after a restart or a failover. */
 final class DatabaseChecks {
     private DatabaseChecks() {}
 
     static List<Finding> of(Facts facts) {
-        return Stream.of(dataFolder(facts), login(facts), lostSlot(facts), logicalSlots(facts))
+        return Stream.of(dataFolder(facts), lostSlot(facts), logicalSlots(facts))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -76,14 +76,5 @@ final class DatabaseChecks {
                         "fsGroup makes the data of %s writable for the group whenever the Pod is made again: PostgreSQL then doesn't start, unless the image sets the mode back"
                                 .formatted(Doctor.some(exposed)),
                         "set securityContext.fsGroupChangePolicy to OnRootMismatch in the StatefulSet, and run chmod 0700 on the data folder before Patroni starts"));
-    }
-
-    private static Optional<Finding> login(Facts facts) {
-        return Doctor.when(
-                facts.commitsWait() && !facts.logsIn(),
-                Finding.advice(
-                        "synchronous_commit",
-                        "Siaga can't read it from PostgreSQL, so it wouldn't notice if ALTER SYSTEM lowered it",
-                        "make a role that may only log in, and name its Secret in the CityCluster's patroni.postgresSecret"));
     }
 }

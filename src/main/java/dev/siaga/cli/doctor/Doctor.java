@@ -70,7 +70,7 @@ public final class Doctor {
                                 .judged("Patroni's settings", settings -> PatroniChecks.settings(settings, facts)),
                         facts.members().judged("members", members -> PatroniChecks.members(members)),
                         DatabaseChecks.of(facts),
-                        facts.guards().judged("guards", guards -> GuardChecks.of(guards, facts.owner())),
+                        facts.guards().judged("guards", guards -> GuardChecks.of(guards)),
                         facts.skew()
                                 .judged(
                                         "clocks",
@@ -153,8 +153,6 @@ public final class Doctor {
                 "QuorumReachable", "quorum",
                 "QuorumSound", "quorum's members",
                 "Fenced", "fencing",
-                "FreezeCovered", "frozen members",
-                "PromotionCovered", "promotions under way",
                 "Placed", "placement, as seen by the operator",
                 "Replicating", "replication"));
         if (facts.commitsWait()) {
@@ -181,10 +179,6 @@ public final class Doctor {
                 findings.add(Finding.unknown(check, "no operator has said yet (condition %s)".formatted(type)));
             } else if (condition.fails() && condition.reason().equals("NotGuarded") && facts.awaitsAdoption()) {
                 findings.add(awaited(check));
-            } else if (condition.fails() && unavoidable(condition, facts)) {
-                findings.add(Finding.advice(check, condition.message(), MakerChecks.LIVENESS));
-            } else if (condition.fails() && type.equals("PromotionCovered")) {
-                findings.add(Finding.advice(check, condition.message(), SEE.formatted(type, condition.reason())));
             } else if (condition.fails()) {
                 findings.add(Finding.fault(check, condition.message(), SEE.formatted(type, condition.reason())));
             } else if ("True".equals(condition.status())) {
@@ -196,11 +190,6 @@ public final class Doctor {
         return findings.stream()
                 .sorted((one, other) -> one.check().compareTo(other.check()))
                 .toList();
-    }
-
-    /** Only advice, because the installed version of the maker may have no setting for it. */
-    private static boolean unavoidable(Facts.Condition condition, Facts facts) {
-        return condition.reason().equals("NoLivenessProbe") && !facts.owner().probes();
     }
 
     private static List<Finding> placement(List<Facts.Member> members, String apart) {

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Everything that is judged of one city of an estate. {@code timing} is the policy's; {@code commitsWait}: until other cities have them. {@code logsIn}: the CityCluster names a login for PostgreSQL. {@code slots} are those that this city has to keep, by the city that
+ * Everything that is judged of one city of an estate. {@code timing} is the policy's; {@code commitsWait}: until other cities have them. {@code slots} are those that this city has to keep, by the city that
  * each is for. {@code conditions} are those of the policy and of the own city's CityCluster, by their types; {@code systems} PostgreSQL's system identifiers
  * by city, as far as they are known. {@code succession} is
  * who would come after the present primary. {@code unlabelled}: the command for each Secret that doesn't say yet what it is for. {@code renewal} is how long the operator takes to turn an answer of the quorum into a permit.
@@ -22,7 +22,7 @@ public record Facts(
         String city,
         Timing timing,
         boolean commitsWait,
-        boolean logsIn,
+
         Owner owner,
         Known<Operator> operator,
         Known<Rights> rights,
@@ -70,7 +70,6 @@ public record Facts(
      * @param missing the remedy for what its resource says otherwise than Siaga needs
      * @param apart how its users keep members on different Nodes
      * @param renames how its users give the members other names
-     * @param probes whether its users can give the members a liveness probe
      */
     public record Owner(
             String name,
@@ -79,8 +78,11 @@ public record Facts(
             UnaryOperator<String> toSet,
             Known<Optional<String>> missing,
             String apart,
-            String renames,
-            boolean probes) {}
+            String renames) {
+        boolean fencedByPatroni() {
+            return name.equals("Crunchy");
+        }
+    }
 
     /** The operator's Deployment. */
     public record Operator(int wanted, int ready) {}
@@ -143,6 +145,7 @@ public record Facts(
             boolean rewinds,
             FailedRewind failedRewind,
             boolean logsHints,
+            boolean removedHook,
             Slots slots) {}
 
     /** One Pod of the city's Patroni cluster. {@code apart}: its affinity forbids another one at its place. {@code groupWritable}: the kubelet makes its data folder writable for the group at each start, and nothing in the Pod undoes that. {@code postgres}: PostgreSQL's major version, if it matters and Patroni has told it. */

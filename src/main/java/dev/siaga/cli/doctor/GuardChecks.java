@@ -8,7 +8,7 @@ final class GuardChecks {
 
     private GuardChecks() {}
 
-    static List<Finding> of(Facts.Guards guards, Facts.Owner owner) {
+    static List<Finding> of(Facts.Guards guards) {
         if (guards.outdated()) {
             return List.of(Finding.advice(
                     CHECK,
@@ -25,8 +25,7 @@ final class GuardChecks {
                             + (guards.wanted()
                                     ? ", so after a failover this city waits for your approval or a VolumeSnapshot before it is rewound"
                                     : ", so kubectl siaga lost can't list what a failover lost"),
-                    "add the fencing agent with kubectl siaga init --cluster-patch. Or mount the ConfigMap siaga-guards, which kubectl siaga init writes, at /etc/siaga in every member with the mode 0555; then "
-                            + owner.toSet().apply("postgresql.bin_name.pg_rewind: /etc/siaga/guard-rewind.sh")));
+                    "add the fencing agent, which brings them, with kubectl siaga init --cluster-patch"));
         }
         return List.of(
                 guards.unproven().isEmpty()

@@ -4,8 +4,6 @@ import java.util.List;
 
 /** Whose Patroni it is, and whether that operator and Siaga let each other be. */
 final class MakerChecks {
-    static final String LIVENESS =
-            "set spec.livenessProbe of the postgresql, which needs Zalando's operator 2.0. Without it, PostgreSQL goes on writing after Patroni has frozen or crashed, and only Siaga's operator ends it";
 
     private static final String CHECK = "PostgreSQL operator";
 

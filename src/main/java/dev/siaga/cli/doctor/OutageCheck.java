@@ -14,15 +14,11 @@ final class OutageCheck {
     private static final String CHECK = "expected outage";
     private static final Duration PROMOTION = Duration.ofSeconds(1);
 
-    /** @param lock the engine's timing in this city, which may be shorter than the policy allows */
-    private record Setup(
-            Timing policy, Timing.LockTiming lock, boolean synchronous, boolean alwaysWait, boolean agents) {
+    private record Setup(Timing policy, Duration fenceGrace, boolean synchronous, boolean alwaysWait) {
         Duration outage() {
             return synchronous && !alwaysWait
                     ? Forecast.withoutFence(policy)
-                    : policy.lease()
-                            .plus(agents ? policy.guardedGrace(lock) : policy.demotionGrace(lock))
-                            .plus(PROMOTION);
+                    : policy.lease().plus(fenceGrace).plus(PROMOTION);
         }
     }
 
@@ -31,16 +27,21 @@ final class OutageCheck {
     private OutageCheck() {}
 
     static Finding of(Facts facts) {
+        boolean agents = facts.failover().agents();
+        if (!agents && !facts.owner().fencedByPatroni()) {
+            return Finding.unknown(
+                    CHECK,
+                    "without the fencing agent, writes stop until a human has confirmed that the old primary has stopped");
+        }
         Timing.LockTiming lock = facts.cloudNativePg().isEmpty()
                         && facts.settings() instanceof Known.Seen<Facts.Settings>(Facts.Settings seen)
                 ? seen.timing()
                 : facts.timing().lock();
         var now = new Setup(
                 facts.timing(),
-                lock,
+                agents ? facts.timing().guardedGrace(lock) : facts.timing().demotionGrace(lock),
                 facts.commitsWait(),
-                facts.failover().alwaysWaitsForFence(),
-                facts.failover().agents());
+                facts.failover().alwaysWaitsForFence());
         String message =
                 "if this city is primary and loses power, writes stop for about %d s, calculated from the timeouts"
                         .formatted(now.outage().toSeconds());
@@ -76,22 +77,14 @@ final class OutageCheck {
         changes.add(new Change(
                 "set lease: {duration: %ds, renewEvery: 1s, margin: 1s} in the policy of every city"
                         .formatted(lease.toSeconds()),
-                new Setup(shorter, now.lock(), now.synchronous(), now.alwaysWait(), now.agents())));
+                new Setup(shorter, now.fenceGrace(), now.synchronous(), now.alwaysWait())));
         changes.add(new Change(
                 "remove fence.alwaysWait: the old primary may then accept writes for a while, but acknowledges none",
-                new Setup(policy, now.lock(), now.synchronous(), false, now.agents())));
-        if (facts.cloudNativePg().isEmpty()) {
-            changes.add(new Change(
-                    "set Patroni's ttl to 20, loop_wait to 2 and retry_timeout to 3 in every city, and don't let it bypass the API service: it then stops a primary whose API server pauses for 3 s",
-                    new Setup(policy, FastProfile.PATRONI, now.synchronous(), now.alwaysWait(), now.agents())));
-        }
-        changes.add(new Change(
-                "add the fencing agent in every city, with the patch that kubectl siaga init --cluster-patch writes",
-                new Setup(policy, now.lock(), now.synchronous(), now.alwaysWait(), true)));
+                new Setup(policy, now.fenceGrace(), now.synchronous(), false)));
         if (facts.failover().canBeSynchronous()) {
             changes.add(new Change(
                     "set replication: Synchronous in the policy of every city: each commit then waits for another city",
-                    new Setup(policy, now.lock(), true, now.alwaysWait(), now.agents())));
+                    new Setup(policy, now.fenceGrace(), true, now.alwaysWait())));
         }
         return changes.stream();
     }

@@ -25,16 +25,29 @@ final class PatroniChecks {
         boolean agents = facts.failover().agents();
         Stream.<Function<Timing, Observation.Settings>>of(
                         timing -> sole(timing.lock(), settings.paused(), false),
-                        timing -> sole(timing.lock(), false, settings.failsafe()),
-                        _ -> sole(settings.timing(), false, false))
+                        timing -> sole(timing.lock(), false, settings.failsafe()))
                 .flatMap(only -> PatroniFence.fault(only.apply(policy), policy, owner.place(), agents).stream())
                 .forEach(fault -> findings.add(Finding.told(FENCE, fault)));
+        Doctor.when(
+                        !agents && !owner.fencedByPatroni(),
+                        Finding.fault(
+                                FENCE,
+                                "a member has no fencing agent, so a failover from this city waits for its report, or for kubectl siaga confirm-stopped",
+                                "add the agent with kubectl siaga init --cluster-patch"))
+                .ifPresent(findings::add);
+        Doctor.when(
+                        settings.removedHook(),
+                        Finding.fault(
+                                FENCE,
+                                "postgresql.pre_promote runs guard-promotion.py, which the guard scripts no longer have: a promotion would fail",
+                                "remove postgresql.pre_promote from Patroni's configuration, and from your manifests"))
+                .ifPresent(findings::add);
         if (findings.isEmpty()) {
             findings.add(Finding.good(
                     FENCE,
                     agents
-                            ? "it isn't paused, and the fencing agents don't depend on its other settings"
-                            : "its timing is within the policy's, failsafe_mode is off, and it isn't paused"));
+                            ? "it isn't paused, and every member has the fencing agent"
+                            : "failsafe_mode is off, and it isn't paused"));
         }
         findings.addAll(rewind(settings, owner, agents));
         findings.addAll(slots(settings.slots(), facts.slots()));

@@ -99,12 +99,26 @@ final class LocalFailure {
     }
 
     private static String withoutPrimary(Snapshot s, String howLong) {
-        return "this city's %s has had no running primary for %s%s"
-                .formatted(s.engineName(), howLong, UnreachableMembers.cause(s.observation()));
+        return stalled(s)
+                .map(primary -> "%s, so the primary %s hasn't been able to commit for %s"
+                        .formatted(primary.reported(), primary.name(), howLong))
+                .orElseGet(() -> "this city's %s has had no running primary for %s%s"
+                        .formatted(s.engineName(), howLong, UnreachableMembers.cause(s.observation())));
     }
 
+    /** A primary counts as stalled only when it has been that for {@code databaseDownAfter}. */
     private static Duration downtime(Snapshot s) {
-        return s.observation() instanceof Observation.Observed seen ? seen.primaryMissingFor() : Duration.ZERO;
+        Duration before = stalled(s).isPresent() ? s.estate().timing().databaseDownAfter() : Duration.ZERO;
+        return s.observation() instanceof Observation.Observed seen
+                ? seen.primaryMissingFor().plus(before)
+                : Duration.ZERO;
+    }
+
+    private static Optional<Member.Stopped> stalled(Snapshot s) {
+        return s.observation().members().stream()
+                .filter(Member::stalled)
+                .map(Member.Stopped.class::cast)
+                .findFirst();
     }
 
     private static Duration limit(Snapshot s, Reachable q) {

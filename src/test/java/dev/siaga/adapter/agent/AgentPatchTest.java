@@ -11,17 +11,17 @@ import org.junit.jupiter.api.Test;
 
 class AgentPatchTest {
     private static final YAMLMapper YAML = new YAMLMapper();
-    private static final AgentPatch PATCH = new AgentPatch("example.org/siaga:1", false, "version");
-    private static final AgentPatch LATER = new AgentPatch("example.org/siaga:2", false, "version");
+    private static final AgentPatch PATCH = new AgentPatch("example.org/siaga:1", "siaga-system", false, "version");
+    private static final AgentPatch LATER = new AgentPatch("example.org/siaga:2", "siaga-system", false, "version");
 
     @Test
-    void the_sample_has_the_same_patch() throws IOException {
-        JsonNode sample = YAML.readTree(new File("config/samples/complete/agent/agent.yaml"))
+    void the_sample_has_what_the_patch_adds() throws IOException {
+        JsonNode sample = YAML.readTree(new File("config/samples/complete/base/database/members/agent.yaml"))
                 .path("spec");
         String image = sample.at("/template/spec/initContainers/0/image").asText();
 
         assertEquals(
-                new AgentPatch(image, true, "cluster-name")
+                new AgentPatch(image, "siaga-system", true, "cluster-name")
                         .ofStatefulSet("patroni")
                         .path("spec"),
                 sample);

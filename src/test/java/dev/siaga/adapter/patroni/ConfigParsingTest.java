@@ -107,15 +107,6 @@ class ConfigParsingTest {
         assertEquals(expected, config(body).writes());
     }
 
-    @Test
-    void the_programs_that_patroni_waits_for_are_told() {
-        assertEquals(Observation.Scripts.NONE, config("{}").scripts());
-        assertEquals(
-                new Observation.Scripts(Optional.of("/scripts/drain 5"), Optional.empty()),
-                config("{\"postgresql\": {\"before_stop\": \"/scripts/drain 5\", \"pre_promote\": \"\"}}")
-                        .scripts());
-    }
-
     /** Patroni runs with each of them. */
     @ParameterizedTest
     @ValueSource(strings = {"\"16MB\"", "-1", "1.5e6"})

@@ -78,6 +78,14 @@ class UpkeepTest {
         assertEquals("{}", change(configuration, Optional.of(2L << 30)), "where Siaga makes no slot");
     }
 
+    @Test
+    void theHookOfTheEarlierSamplesIsRemovedAndAUsersOwnStays() {
+        assertEquals(
+                "{'postgresql':{'pre_promote':null}}",
+                change("{'postgresql':{'pre_promote':'python3 /etc/patroni/guard-promotion.py --after 7'}}"));
+        assertEquals("{}", change("{'postgresql':{'pre_promote':'/scripts/own'}}"));
+    }
+
     private static String change(String configuration, String... slots) {
         return change(configuration, Optional.empty(), slots);
     }

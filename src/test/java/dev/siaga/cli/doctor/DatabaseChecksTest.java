@@ -20,17 +20,8 @@ class DatabaseChecksTest extends ExaminedCity {
                 member("db-1", "4.1.5", "b")));
         assertEquals(List.of(), advised());
 
-        owner = new Facts.Owner("None", Optional.empty(), "", line -> line, Known.seen(Optional.empty()), "", "", true);
+        owner = new Facts.Owner("None", Optional.empty(), "", line -> line, Known.seen(Optional.empty()), "", "");
         assertEquals(List.of("data folder"), advised());
-    }
-
-    @Test
-    void a_synchronous_estate_without_a_login_gets_advice() {
-        logsIn = false;
-        assertEquals(List.of(), advised());
-
-        commitsWait = true;
-        assertEquals(List.of("synchronous_commit"), advised());
     }
 
     @ParameterizedTest
@@ -56,8 +47,8 @@ class DatabaseChecksTest extends ExaminedCity {
     @Test
     void consumers_of_logical_slots_are_warned() {
         var slots = new Facts.Slots(SETTINGS.slots().kept(), Set.of(), true, Optional.of(List.of("debezium")));
-        settings =
-                Known.seen(new Facts.Settings(PATRONI, false, false, true, true, SETTINGS.failedRewind(), true, slots));
+        settings = Known.seen(
+                new Facts.Settings(PATRONI, false, false, true, true, SETTINGS.failedRewind(), true, false, slots));
 
         assertEquals(List.of("logical slots"), advised());
         assertTrue(DatabaseChecks.of(facts("jakarta")).getFirst().message().contains("slots debezium again"));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.cli.doctor.Facts.GuardPart.State;
 import dev.siaga.cli.doctor.Finding.Verdict;
 import java.util.List;
@@ -46,9 +45,17 @@ class DoctorTest extends ExaminedCity {
                 mistake("fence", d -> d.guard = Known.seen(List.of(new Facts.GuardPart("it", State.EDITED)))),
                 mistake(
                         "Patroni and the fence",
-                        d -> d.settings = Known.seen(
-                                settings(PatroniFence.timing(seconds(60), seconds(10), seconds(10)), false, false))),
-                mistake("Patroni and the fence", d -> d.settings = Known.seen(settings(PATRONI, true, false))),
+                        d -> d.settings = Known.seen(new Facts.Settings(
+                                PATRONI,
+                                false,
+                                false,
+                                true,
+                                true,
+                                SETTINGS.failedRewind(),
+                                true,
+                                true,
+                                SETTINGS.slots()))),
+                mistake("Patroni and the fence", d -> d.failover = new Facts.Failover(false, true, false)),
                 mistake("Patroni and the fence", d -> d.settings = Known.seen(settings(PATRONI, false, true))),
                 mistake("rewind", d -> d.settings = Known.seen(rewinding(false, Facts.FailedRewind.KEPT))),
                 mistake(
@@ -61,6 +68,7 @@ class DoctorTest extends ExaminedCity {
                                 true,
                                 Facts.FailedRewind.GUARDED,
                                 true,
+                                false,
                                 new Facts.Slots(Set.of("siaga_bandung"), Set.of(), true, Optional.empty())))),
                 mistake("slot for bandung", d -> d.settings = Known.seen(slotted(Set.of("siaga_bandung"), false))),
                 mistake("members", d -> d.members = Known.seen(List.of())),
@@ -92,10 +100,6 @@ class DoctorTest extends ExaminedCity {
                         d -> d.conditions.put(
                                 "QuorumReachable", new Facts.Condition("False", "QuorumUnreachable", "refused"))),
                 mistake(
-                        "frozen members",
-                        d -> d.conditions.put(
-                                "FreezeCovered", new Facts.Condition("False", "NoLivenessProbe", "none"))),
-                mistake(
                         "rpo in a network partition",
                         d -> d.conditions.put("RpoCovered", new Facts.Condition("False", "RpoTooShort", "raise rpo"))),
                 mistake("one database", d -> d.systems = Map.of("jakarta", "7", "bandung", "8")),
@@ -126,13 +130,14 @@ class DoctorTest extends ExaminedCity {
     @EnumSource(names = {"KEPT", "DELETED"})
     void deletingAfterAFailedRewindIsAdvisedOnlyWithItsGuard(Facts.FailedRewind unguarded) {
         settings = Known.seen(rewinding(true, unguarded));
+        failover = new Facts.Failover(false, true, false);
 
         assertEquals(List.of("rewind"), advised());
         assertTrue(with(examine(), Verdict.ADVICE).getFirst().remedy().contains("bin_name.pg_rewind"));
     }
 
     private static Facts.Settings rewinding(boolean rewinds, Facts.FailedRewind failed) {
-        return new Facts.Settings(PATRONI, false, false, true, rewinds, failed, true, SETTINGS.slots());
+        return new Facts.Settings(PATRONI, false, false, true, rewinds, failed, true, false, SETTINGS.slots());
     }
 
     @Test

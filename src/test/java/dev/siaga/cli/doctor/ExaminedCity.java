@@ -31,7 +31,7 @@ abstract class ExaminedCity {
             seconds(10),
             seconds(600));
     static final Facts.Settings SETTINGS =
-            new Facts.Settings(PATRONI, false, false, true, true, GUARDED, true, slots(Set.of(), true));
+            new Facts.Settings(PATRONI, false, false, true, true, GUARDED, true, false, slots(Set.of(), true));
 
     Facts.Owner owner = owner(Optional.empty(), Optional.empty());
     Known<Facts.Operator> operator = Known.seen(new Facts.Operator(2, 2));
@@ -53,13 +53,13 @@ abstract class ExaminedCity {
     Facts.Guards guards = new Facts.Guards(true, true, false, List.of(), List.of());
     Optional<Facts.LoadBalancer> loadBalancer = Optional.empty();
     List<String> placeholders = List.of();
-    Facts.Failover failover = new Facts.Failover(false, true, false);
+    Facts.Failover failover = new Facts.Failover(false, true, true);
     boolean commitsWait;
-    boolean logsIn = true;
+
     List<Facts> others = List.of();
 
     ExaminedCity() {
-        Stream.of("Valid", "QuorumReachable", "Fenced", "FreezeCovered", "Placed", "Replicating")
+        Stream.of("Valid", "QuorumReachable", "Fenced", "Placed", "Replicating")
                 .forEach(type -> conditions.put(type, new Facts.Condition("True", "Well", "well")));
     }
 
@@ -72,7 +72,6 @@ abstract class ExaminedCity {
                 city,
                 TIMING,
                 commitsWait,
-                logsIn,
                 owner,
                 operator,
                 rights,
@@ -122,8 +121,7 @@ abstract class ExaminedCity {
                 line -> "set " + line,
                 Known.seen(missing),
                 "keep them apart",
-                "call them otherwise",
-                true);
+                "call them otherwise");
     }
 
     static List<Finding> with(List<Finding> findings, Verdict verdict) {
@@ -135,7 +133,7 @@ abstract class ExaminedCity {
     }
 
     static Facts.Settings slotted(Set<String> everywhere, boolean bounded) {
-        return new Facts.Settings(PATRONI, false, false, true, true, GUARDED, true, slots(everywhere, bounded));
+        return new Facts.Settings(PATRONI, false, false, true, true, GUARDED, true, false, slots(everywhere, bounded));
     }
 
     static Facts.Slots slots(Set<String> everywhere, boolean bounded) {
@@ -143,7 +141,7 @@ abstract class ExaminedCity {
     }
 
     static Facts.Settings settings(Timing.LockTiming timing, boolean failsafe, boolean paused) {
-        return new Facts.Settings(timing, failsafe, paused, true, true, GUARDED, true, SETTINGS.slots());
+        return new Facts.Settings(timing, failsafe, paused, true, true, GUARDED, true, false, SETTINGS.slots());
     }
 
     static Duration seconds(long number) {

@@ -3,8 +3,8 @@ package dev.siaga.cli.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.adapter.patroni.PatroniFence;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,26 +14,16 @@ class OutageCheckTest extends ExaminedCity {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # loop_wait | retry_timeout | synchronous | alwaysWait | can be synchronous | outage | the change
-            10 | 10 | false | false | true  | 48 | for about 12 s, set replication: Synchronous
-            10 | 10 | false | false | false | 48 | for about 18 s, add the fencing agent
-            10 | 10 | false | true  | true  | 48 | for about 18 s, add the fencing agent
-            2  | 3  | false | false | false | 27 | for about 18 s, add the fencing agent
-            10 | 10 | true  | false | true  | 12 | for about 6 s, set lease: {duration: 12s,
-            10 | 10 | true  | true  | true  | 48 | for about 12 s, remove fence.alwaysWait
+            # synchronous | alwaysWait | can be synchronous | outage | the change
+            false | false | true  | 18 | for about 12 s, set replication: Synchronous
+            false | false | false | 18 | for about 15 s, set lease: {duration: 12s,
+            true  | false | true  | 12 | for about 6 s, set lease: {duration: 12s,
+            true  | true  | true  | 18 | for about 12 s, remove fence.alwaysWait
             """)
     void it_names_the_change_that_shortens_the_outage_most(
-            int loopWait,
-            int retryTimeout,
-            boolean synchronous,
-            boolean alwaysWait,
-            boolean possible,
-            int outage,
-            String change) {
-        settings = Known.seen(
-                settings(PatroniFence.timing(seconds(30), seconds(loopWait), seconds(retryTimeout)), false, false));
+            boolean synchronous, boolean alwaysWait, boolean possible, int outage, String change) {
         commitsWait = synchronous;
-        failover = new Facts.Failover(alwaysWait, possible, false);
+        failover = new Facts.Failover(alwaysWait, possible, true);
 
         Finding found = examine().stream()
                 .filter(finding -> finding.check().equals("expected outage"))
@@ -52,5 +42,15 @@ class OutageCheckTest extends ExaminedCity {
 
         assertEquals(List.of(), with(examine(), Finding.Verdict.FAULT));
         assertTrue(examine().stream().anyMatch(finding -> finding.message().contains("writes stop for about 18 s")));
+    }
+
+    @Test
+    void without_agents_the_outage_is_unknown_except_with_crunchy_where_patronis_timeouts_count() {
+        failover = new Facts.Failover(false, false, false);
+        assertTrue(examine().stream().anyMatch(finding -> finding.message().contains("until a human has confirmed")));
+
+        owner = new Facts.Owner("Crunchy", Optional.empty(), "", line -> line, Known.seen(Optional.empty()), "", "");
+        assertEquals(List.of(), with(examine(), Finding.Verdict.FAULT));
+        assertTrue(examine().stream().anyMatch(finding -> finding.message().contains("writes stop for about 48 s")));
     }
 }

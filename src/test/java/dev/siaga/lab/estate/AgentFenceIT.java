@@ -1,10 +1,12 @@
 package dev.siaga.lab.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.Layout;
+import dev.siaga.lab.maker.Maker;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -15,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -36,14 +39,23 @@ class AgentFenceIT extends FaultScenario {
 
     @Override
     Layout layout() {
-        return Layout.TWO.withOperators(1);
+        return Layout.TWO.withOperators(1).with(Map.of(City.JAKARTA, Layout.STALLABLE, City.BANDUNG, Layout.STALLABLE));
+    }
+
+    @Override
+    Maker maker() {
+        return Maker.WITHOUT_AGENTS;
     }
 
     @Test
     @Order(1)
     @Fault("add-agent")
-    void the_patch_of_init_shortens_the_fence_grace_and_moves_no_primary_to_another_city() throws IOException {
+    void the_patch_of_init_makes_the_fence_work_and_moves_no_primary_to_another_city() throws IOException {
+        new FenceWatch(running()).awaitUnsound(old(), "kubectl siaga init --cluster-patch");
+        assertFalse(running().policies().record(old()).orElseThrow().fenceWorks());
+
         addAgents();
+
         assertNothingMoved();
         tell("add-agent");
     }
@@ -62,6 +74,43 @@ class AgentFenceIT extends FaultScenario {
 
     @Test
     @Order(3)
+    @Fault("storage-stall")
+    void a_primary_whose_disk_has_stalled_is_replaced_without_a_human() throws Exception {
+        addAgents();
+        giveUpSoon();
+        var disk = lab().disk(old().name());
+
+        faultBegins();
+        disk.stall();
+        try {
+            takenOver("storage-stall");
+        } finally {
+            disk.resume();
+        }
+    }
+
+    /** PostgreSQL reuses its WAL segments, so it goes on running, and Patroni finds nothing wrong. */
+    @Test
+    @Order(4)
+    @Fault("data-volume-full")
+    void a_primary_that_answers_with_a_full_disk_is_replaced_without_a_human() throws Exception {
+        addAgents();
+        giveUpSoon();
+
+        faultBegins();
+        try (var _ = new FullDisk(this)) {
+            running()
+                    .until(
+                            "the city to name the cause",
+                            PATIENCE,
+                            () -> client(old()).v1().events().inNamespace(Estate.NAMESPACE).list().getItems().stream()
+                                    .anyMatch(event -> event.getMessage().contains("its data volume is full")));
+            takenOver("data-volume-full");
+        }
+    }
+
+    @Test
+    @Order(5)
     @Fault("agent-switchover")
     void a_switchover_and_a_synchronous_failover_lose_nothing_under_the_launcher() throws Exception {
         addAgents();
@@ -82,6 +131,10 @@ class AgentFenceIT extends FaultScenario {
     private List<Trouble> troubles() {
         return List.of(
                 new Trouble("cpu-starved", this::starve, primary -> pod(primary).delete()),
+                new Trouble(
+                        "disk-stalled",
+                        primary -> lab().disk(primary.city().name()).stall(),
+                        primary -> lab().disk(primary.city().name()).resume()),
                 new Trouble("agent-killed", this::killAgent, _ -> {}),
                 new Trouble("agent-frozen", primary -> freeze(primary, "java"), this::thaw),
                 new Trouble("patroni-frozen", primary -> freeze(primary, "patroni"), this::thaw),

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Members that freeze, with an operator that lives and without. A frozen Patroni gives nothing up: what ends it is its kubelet, by the
- * liveness probe, or the operator where a Pod has none. The write probes see whether it was in time.
+ * Members that freeze while their operator lives. A frozen Patroni gives nothing up, so its kubelet ends it, or the
+ * operator does where a Pod has no liveness probe. {@link AgentFenceIT} has the cases without an operator.
  */
 @Tag("slow")
 class FrozenIT extends FaultScenario {
@@ -62,20 +62,6 @@ class FrozenIT extends FaultScenario {
 
     @Test
     @Order(3)
-    @Fault("frozen-members-operator-dead")
-    void members_that_stay_frozen_while_the_operator_is_dead_are_ended_before_another_city_is_promoted() {
-        lab().operator(old().name()).kill();
-        var members = members();
-        members.forEach(this::freeze);
-
-        awaitEnded(members.size());
-        takenOver("frozen-members-operator-dead");
-        running().until("a while to pass", PATIENCE, () -> passed(LONG));
-        members.forEach(this::wake);
-    }
-
-    @Test
-    @Order(4)
     @Fault("frozen-patroni")
     void a_frozen_patroni_whose_database_runs_on_is_ended_by_its_kubelet() {
         var leader = running().estate().primary().orElseThrow();
@@ -89,28 +75,12 @@ class FrozenIT extends FaultScenario {
     }
 
     @Test
-    @Order(5)
-    @Fault("frozen-patroni-operator-dead")
-    void a_frozen_patroni_whose_database_runs_on_writes_nothing_beside_another_city_even_when_the_operator_is_dead() {
-        var members = members();
-        lab().operator(old().name()).kill();
-        members.forEach(this::freezePatroni);
-
-        takenOver("frozen-patroni-operator-dead");
-        assertTrue(fences.restarts(old()) >= restarts + members.size(), "their kubelets ended them");
-        running().until("a while to pass", PATIENCE, () -> passed(LONG));
-        members.forEach(this::wake);
-    }
-
-    @Test
-    @Order(6)
+    @Order(4)
     @Fault("frozen-members-expelled")
-    void members_without_a_probe_are_told_of_and_removed_by_the_operator_before_their_city_gives_primacy_up() {
+    void members_without_a_probe_are_removed_by_the_operator_before_their_city_gives_primacy_up() {
         var city = old();
         var at = new PlacedCity(running(), city);
         at.changeMembers("[{\"op\": \"remove\", \"path\": \"%s\"}]".formatted(PROBE));
-        running().until("the warning", PATIENCE, () -> fences.is(city, "FreezeCovered", "False"));
-        assertTrue(fences.is(city, "Fenced", "True"), "it is a warning only");
         giveUpSoon();
         var frozen = members();
         faultBegins();
@@ -123,7 +93,6 @@ class FrozenIT extends FaultScenario {
         at.changeMembers(
                 "[{\"op\": \"add\", \"path\": \"%s\", \"value\": {\"httpGet\": {\"path\": \"/liveness\", \"port\": \"patroni\"}, \"periodSeconds\": 1, \"timeoutSeconds\": 2, \"failureThreshold\": 3, \"terminationGracePeriodSeconds\": 1}}]"
                         .formatted(PROBE));
-        running().until("the warning to go", PATIENCE, () -> fences.is(city, "FreezeCovered", "True"));
     }
 
     private List<DatabaseMember> members() {

@@ -24,7 +24,6 @@ class LaggingConsumerIT extends FaultScenario {
 
     private static final Duration RTO = Duration.ofSeconds(60);
     private static final String DELAY = "{\"postgresql\": {\"recovery_conf\": {\"recovery_min_apply_delay\": %s}}}";
-    private static final String LOGIN = "{\"spec\": {\"patroni\": {\"postgresSecret\": %s}}}";
 
     @Override
     Layout layout() {
@@ -34,29 +33,11 @@ class LaggingConsumerIT extends FaultScenario {
     @Test
     @Order(1)
     @Fault("lagging-consumer")
-    void a_switchover_waits_for_a_lagging_consumer_without_a_login_and_ends_it_with_one() throws Exception {
+    void a_switchover_ends_a_lagging_consumer_also_that_of_a_superuser() throws Exception {
         var to = others().getFirst();
         var primary = running().estate().awaitPrimary();
-        var clusters = new CityClusters(lab());
-        Superuser.run(primary, "orders", "CREATE ROLE capture LOGIN REPLICATION PASSWORD 'lab-capture'");
-        clusters.change(old(), LOGIN.formatted("null"));
-        try (var consumer = consumer(primary, "debezium", "capture", "lab-capture")) {
+        try (var _ = consumer(primary, "debezium", "postgres", "lab-superuser")) {
             running().policies().askToMove(to, "consumed");
-            running()
-                    .until(
-                            "the switchover to wait for the consumer",
-                            PATIENCE,
-                            () -> decides(old(), "SwitchoverWaits")
-                                    && status(old())
-                                            .orElseThrow()
-                                            .lastDecision()
-                                            .message()
-                                            .contains("'debezium'"));
-            awaitNothingMovesFor(Duration.ofSeconds(5));
-            assertUnnoticed();
-            assertEquals(1, consumer.streams(), "its stream was left alone");
-
-            clusters.change(old(), LOGIN.formatted("\"orders-db-siaga\""));
             running().awaitWhole(to, PATIENCE);
             running().awaitWrites(City.ALL, PATIENCE);
         }
@@ -64,16 +45,18 @@ class LaggingConsumerIT extends FaultScenario {
 
         assertTrue(outage.compareTo(OUTAGE) < 0, "writes were impossible for " + outage);
         assertEquals(1, moves());
-        Superuser.run(running().estate().awaitPrimary(), "orders", "DROP ROLE capture");
     }
 
-    /** It has a member's name, so it isn't suspected, and Siaga's login may not end a superuser. */
+    /** A frozen walsender doesn't end when the agent tells it to. */
     @Test
     @Order(2)
     @Fault("demotion-held-up")
-    void a_consumer_that_siaga_neither_sees_nor_ends_costs_a_bounded_outage_and_no_row() throws Exception {
+    void a_consumer_that_cannot_be_ended_costs_a_bounded_outage_and_no_row() throws Exception {
         var primary = running().estate().awaitPrimary();
-        try (var _ = consumer(primary, primary.pod(), "postgres", "lab-superuser")) {
+        try (var _ = consumer(primary, "debezium", "postgres", "lab-superuser")) {
+            String sender =
+                    Superuser.ask(primary, "SELECT pid FROM pg_stat_replication WHERE application_name = 'debezium'");
+            lab().runInPod(old().name(), Estate.NAMESPACE, primary.pod(), "kill -STOP " + sender);
             running().policies().askToMove(others().getFirst(), "held-up");
             running().until("a new epoch", PATIENCE, () -> running().policies().epoch() > epochBefore());
             running().awaitWrites(City.ALL, PATIENCE);

@@ -3,7 +3,6 @@ package dev.siaga.lab.estate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.adapter.patroni.MemberRecord;
-import dev.siaga.lab.Tools;
 import dev.siaga.lab.maker.Maker;
 import java.net.HttpURLConnection;
 import java.sql.Connection;
@@ -18,20 +17,16 @@ import org.junit.jupiter.api.Test;
 /**
  * A standby is told to become primary while a long read query holds its replay back. Nothing in Patroni stops it:
  * PostgreSQL opens when the query ends. If its city is cut off, the operator keeps it from that, or, when none lives,
- * Patroni's hook.
+ * the launcher.
  */
 @Tag("slow")
 class PromotionUnderWayIT extends FaultScenario {
     private static final Duration LATE = Duration.ofSeconds(15);
-    private static final String HOOK =
-            "{\"postgresql\": {\"pre_promote\": \"%s/bin/python /var/lib/orders-db/guard-promotion.py --scope %s"
-                    + " --data /var/lib/orders-db/data --after 6\"}}";
 
     @Test
     @Order(1)
     @Fault("promotion-under-way")
     void a_living_operator_removes_the_member_before_another_city_is_promoted() throws Exception {
-        awaitCovered("False");
 
         outlivesItsLock("promotion-under-way", () -> {});
     }
@@ -39,16 +34,7 @@ class PromotionUnderWayIT extends FaultScenario {
     @Test
     @Order(2)
     @Fault("promotion-under-way-operator-dead")
-    void without_an_operator_the_hook_ends_the_promotion_before_another_city_is_promoted() throws Exception {
-        var hook = HOOK.formatted(Tools.installed().patroni(), Estate.SCOPE);
-        running()
-                .until(
-                        "one primary",
-                        PATIENCE,
-                        () -> running().estate().primary().isPresent());
-        configure(running().estate().primary().orElseThrow().city(), hook);
-        awaitCovered("True");
-
+    void without_an_operator_the_launcher_ends_the_promotion_before_another_city_is_promoted() throws Exception {
         outlivesItsLock(
                 "promotion-under-way-operator-dead",
                 () -> lab().operator(old().name()).kill());
@@ -78,14 +64,6 @@ class PromotionUnderWayIT extends FaultScenario {
         }
         assertEquals(List.of(), lost());
         tell("promotion-awaited");
-    }
-
-    private void awaitCovered(String status) {
-        running()
-                .until(
-                        "PromotionCovered to be " + status,
-                        PATIENCE,
-                        () -> new FenceWatch(running()).is(old(), "PromotionCovered", status));
     }
 
     /** The query ends when the new primary has written for a while: then the old city's member would open. */

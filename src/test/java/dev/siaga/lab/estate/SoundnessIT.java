@@ -40,15 +40,10 @@ class SoundnessIT extends FaultScenario {
     @Test
     @Order(1)
     @Fault("unsound-primary")
-    void a_primary_city_in_failsafe_mode_or_paused_says_so_and_nothing_moves() throws Exception {
-        configure(old(), "{\"failsafe_mode\": true}");
-        fences.awaitUnsound(old(), "failsafe_mode: false");
-        others().forEach(city -> fences.awaitHeard(city, old()));
-        configure(old(), "{\"failsafe_mode\": false}");
-        fences.awaitSound(old());
-
+    void a_primary_city_that_is_paused_says_so_and_nothing_moves() throws Exception {
         configure(old(), "{\"pause\": true}");
         fences.awaitUnsound(old(), "patronictl resume");
+        others().forEach(city -> fences.awaitHeard(city, old()));
         configure(old(), "{\"pause\": null}");
         fences.awaitSound(old());
 
@@ -74,13 +69,13 @@ class SoundnessIT extends FaultScenario {
 
     @Test
     @Order(3)
-    @Fault("failsafe-candidates")
+    @Fault("paused-candidates")
     void while_no_standby_city_is_sound_nobody_is_promoted_and_then_the_first_that_is() throws Exception {
         var first = others().getFirst();
         for (City city : others()) {
-            configure(city, "{\"failsafe_mode\": true}");
+            configure(city, "{\"pause\": true}");
         }
-        others().forEach(city -> fences.awaitUnsound(city, "failsafe_mode: false"));
+        others().forEach(city -> fences.awaitUnsound(city, "patronictl resume"));
         others().forEach(city ->
                 fences.awaitHeard(city, RunningEstate.except(old(), city).getFirst()));
 
@@ -91,11 +86,11 @@ class SoundnessIT extends FaultScenario {
                         PATIENCE,
                         () -> others().stream().allMatch(this::seesNoCandidate));
         awaitEpochStaysFor(Duration.ofSeconds(10));
-        configure(first, "{\"failsafe_mode\": false}");
-        assertEquals(first, takenOver("failsafe-candidates"));
+        configure(first, "{\"pause\": null}");
+        assertEquals(first, takenOver("paused-candidates"));
 
         lab().healAll();
-        configure(others().getLast(), "{\"failsafe_mode\": false}");
+        configure(others().getLast(), "{\"pause\": null}");
         others().forEach(fences::awaitSound);
     }
 

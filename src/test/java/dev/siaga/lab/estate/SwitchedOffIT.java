@@ -23,13 +23,11 @@ class SwitchedOffIT extends WaitingCommitsScenario {
         awaitCondition("InStep");
     }
 
-    /** Without a login for PostgreSQL, so that only the standbys' sync_state shows it. */
     @Test
     @Order(2)
     @Fault("sync-switched-off")
     void a_failover_waits_for_the_fence_and_reports_its_loss_after_alter_system_has_emptied_the_standby_names()
             throws Exception {
-        new CityClusters(lab()).change(old(), "{\"spec\": {\"patroni\": {\"postgresSecret\": null}}}");
         var noticed = switchOff("synchronous_standby_names = ''");
         running().judges().commitsWait(false);
         var oldData = Divergence.dataFolder(running(), running().estate().awaitPrimary());

@@ -21,6 +21,6 @@ public final class CityOfZalando extends OperatorCity {
 
     @Override
     protected SingleCity open(Path folder) {
-        return SingleCity.startWithNodes(folder, LabImages.withoutSiaga(Maker.named("zalando")), NODES);
+        return SingleCity.startWithNodes(folder, LabImages.withSiaga(Maker.named("zalando")), NODES);
     }
 }

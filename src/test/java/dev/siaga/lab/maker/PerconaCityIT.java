@@ -37,7 +37,7 @@ class PerconaCityIT {
     @Test
     void a_city_that_leaves_primacy_and_comes_back_to_it_stays_what_it_is() throws IOException {
         var maker = Maker.named("percona");
-        try (var city = SingleCity.startWithNodes(folder.resolve("run"), LabImages.withoutSiaga(maker), 3)) {
+        try (var city = SingleCity.startWithNodes(folder.resolve("run"), LabImages.withSiaga(maker), 3)) {
             maker.manifests(City.JAKARTA, List.of(City.JAKARTA), folder.resolve("estate"))
                     .forEach(manifest -> city.applyManifests(manifest.toString()));
             Patience.until("a primary", TO_START, () -> roles(city).equals(List.of("primary", "replica")));

@@ -79,6 +79,10 @@ public record AlertLevel(SiagaLevel level, List<String> reasons) {
                 heartbeat.standing().degraded().forEach(what -> three.add("%s: %s".formatted(city, what)));
             }
         }
+        q.holdersRecord()
+                .filter(last -> !last.fenceWorks())
+                .ifPresent(last -> two.add("fencing doesn't work in %s, so a failover may wait for a human: %s"
+                        .formatted(last.city(), last.conditions().fenceFault().orElseThrow())));
         SyncReplicationStatus.lacking(s)
                 .ifPresent(how -> (how instanceof SyncReplicationStatus.TooFew ? one : three)
                         .add(

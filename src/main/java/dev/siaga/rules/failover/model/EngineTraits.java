@@ -19,16 +19,11 @@ public interface EngineTraits {
     /** Longer than it leaves a healthy city without a primary on purpose, as for a restart. That is no reason for a failover. */
     Duration restartTimeout();
 
-    PromotionProtection promotionProtection(Observation seen, Timing timing);
-
     /** Whether this PostgreSQL operator removes the names of synchronous standbys that Siaga sets. */
     boolean overwritesSyncStandbyNames(String operator);
 
     /** What to tell a user who has switched the engine's own synchronous replication on, with the remedy. */
     String ownSyncReplication();
-
-    /** The container whose liveness probe the fence depends on. */
-    String livenessProbeTarget();
 
     /** Whether it rewinds a city that has WAL which the new primary lacks. If not, such a city is cloned. */
     boolean rewinds();

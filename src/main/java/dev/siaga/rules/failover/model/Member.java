@@ -263,6 +263,8 @@ public sealed interface Member {
         INIT_FAILED,
         /** It runs, but the engine can't query it. */
         UNRESPONSIVE,
+        /** It is a primary that answers, but has been unable to commit for {@code databaseDownAfter}. */
+        STALLED,
         /** It is a standby with WAL that its source doesn't have, and the engine doesn't rewind it. */
         DIVERGED,
         OTHER
@@ -287,6 +289,10 @@ public sealed interface Member {
     /** Whether its database has crashed, doesn't start or refuses Patroni's sessions. A full disk does any of these. */
     default boolean broken() {
         return this instanceof Stopped s && Stopped.BROKEN.contains(s.state());
+    }
+
+    default boolean stalled() {
+        return this instanceof Stopped s && s.state() == State.STALLED;
     }
 
     /** Whether nothing is known of it only because the operator stalled. That is no evidence against it. */

@@ -45,20 +45,8 @@ public sealed interface Observation {
             Duration clockSkew,
             Optional<String> oldestVersion,
             Writes writes,
-            Scripts scripts,
-            SyncStandbyNames awaited) {
 
-        public Settings(
-                Timing.LockTiming timing,
-                boolean paused,
-                boolean failsafe,
-                Optional<Following> standbyOf,
-                Duration clockSkew,
-                Optional<String> oldestVersion,
-                Writes writes,
-                SyncStandbyNames awaited) {
-            this(timing, paused, failsafe, standbyOf, clockSkew, oldestVersion, writes, Scripts.NONE, awaited);
-        }
+            SyncStandbyNames awaited) {
 
         public Settings(
                 Timing.LockTiming timing,
@@ -83,7 +71,7 @@ public sealed interface Observation {
         }
 
         public Settings measured(Duration skew, Optional<String> oldest) {
-            return new Settings(timing, paused, failsafe, standbyOf, skew, oldest, writes, scripts, awaited);
+            return new Settings(timing, paused, failsafe, standbyOf, skew, oldest, writes, awaited);
         }
 
         /** Of a cluster whose maker takes out what Siaga writes about it. */
@@ -96,7 +84,6 @@ public sealed interface Observation {
                     clockSkew,
                     oldestVersion,
                     writes,
-                    scripts,
                     new SyncStandbyNames(awaited.names(), awaited.ours(), true, awaited.synchronousCommit()));
         }
 
@@ -104,11 +91,6 @@ public sealed interface Observation {
         public boolean marked() {
             return writes == Writes.CLOSED || writes == Writes.REOPENED;
         }
-    }
-
-    /** What Patroni runs, and waits for, before it stops PostgreSQL and before it promotes it. */
-    record Scripts(Optional<String> beforeStop, Optional<String> prePromote) {
-        public static final Scripts NONE = new Scripts(Optional.empty(), Optional.empty());
     }
 
     /**

@@ -42,8 +42,8 @@ public record Timing(
     }
 
     /**
-     * The time within which the engine stops accepting writes once it may not renew its lock. It is the fence grace
-     * unless the agents guard every member. A required watchdog resets a frozen machine within the lock's ttl. While
+     * The time within which a running engine has demoted a primary whose lock it may not renew. A city waits for its
+     * own members that long. A required watchdog resets a frozen machine within the lock's ttl. While
      * the engine's timing is unknown, the slowest allowed one counts.
      */
     public Duration demotionGrace(Observation observation) {

@@ -45,8 +45,9 @@ public final class Abstention {
                         .filter(_ -> OlderData.here(s, q, last)))
                 .or(() -> Optional.of("the other cities can't connect to this city's streaming address")
                         .filter(_ -> last.conditions().unreachable()))
-                .or(() -> Optional.of("this city's API server is too slow, or its %s promotes no member"
-                                .formatted(s.engineName()))
+                .or(() -> Optional.of(
+                                "this city's API server is too slow, its disk has stalled, or its %s promotes no member"
+                                        .formatted(s.engineName()))
                         .filter(_ -> failedAsPrimary(s, q)));
     }
 

@@ -32,30 +32,6 @@ class FenceCheckTest {
     }
 
     @Test
-    void a_patroni_slower_than_the_policy_says_is_unsound() {
-        Timing.LockTiming slow =
-                PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(3), Duration.ofSeconds(3));
-
-        assertTrue(fault(with(false, false, slow)).orElseThrow().contains("loop_wait"));
-    }
-
-    @Test
-    void a_script_that_patroni_waits_for_before_it_stops_a_primary_is_unsound() {
-        Observation.Settings waiting = new Observation.Settings(
-                Given.PATRONI,
-                false,
-                false,
-                Optional.empty(),
-                Duration.ZERO,
-                Optional.empty(),
-                Observation.Writes.OPEN,
-                new Observation.Scripts(Optional.of("/scripts/drain"), Optional.empty()),
-                Observation.SyncStandbyNames.NOBODY);
-
-        assertTrue(fault(waiting).orElseThrow().contains("before_stop"));
-    }
-
-    @Test
     void a_clock_beyond_the_margin_is_unsound() {
         assertEquals(Optional.empty(), fault(GOOD.measured(Given.TIMING.margin(), Optional.empty())));
         assertTrue(fault(GOOD.measured(Given.TIMING.margin().plusMillis(1), Optional.empty()))
@@ -87,8 +63,8 @@ class FenceCheckTest {
         assertEquals(Optional.empty(), PatroniFence.fault(with(false, true, slow), Given.TIMING, "", true));
         assertTrue(
                 PatroniFence.fault(paused, Given.TIMING, "", true).orElseThrow().contains("resume"));
-        assertEquals(Optional.empty(), PatroniFence.failsToStop(paused, Given.TIMING, "", true));
-        assertTrue(PatroniFence.failsToStop(skewed, Given.TIMING, "", true).isPresent());
+        assertEquals(Optional.empty(), PatroniFence.wrongClock(paused, Given.TIMING));
+        assertTrue(PatroniFence.wrongClock(skewed, Given.TIMING).isPresent());
     }
 
     private static Optional<String> fault(Observation.Settings settings) {

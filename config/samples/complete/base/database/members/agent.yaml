@@ -1,4 +1,5 @@
-# What kubectl siaga init --cluster-patch writes for this sample.
+# The fencing agent (docs/agent.md), as kubectl siaga init --cluster-patch writes it. Name your own image of Siaga in the
+# city's kustomization: images: [{name: ghcr.io/siaga-dev/siaga, newName: REGISTRY/siaga, newTag: VERSION}]
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: orders-db}
@@ -18,6 +19,7 @@ spec:
               valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}
             - name: POD_UID
               valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}
+            - {name: OPERATOR_NAMESPACE, value: siaga-system}
           startupProbe:
             httpGet: {path: /liveness, port: 8018}
             periodSeconds: 1

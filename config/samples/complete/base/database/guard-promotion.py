@@ -1,1 +1,0 @@
-../../../../guards/guard-promotion.py

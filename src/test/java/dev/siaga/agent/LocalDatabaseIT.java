@@ -1,0 +1,166 @@
+package dev.siaga.agent;
+
+import static dev.siaga.agent.LaunchedPostgres.SOON;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.adapter.agent.DatabaseStatus;
+import dev.siaga.adapter.wire.Fields;
+import dev.siaga.lab.Command;
+import dev.siaga.lab.Patience;
+import dev.siaga.lab.StallableDisk;
+import dev.siaga.lab.client.LaggingConsumer;
+import dev.siaga.rules.failover.model.CommitSettings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The agent is root here, and PostgreSQL accepts only its own user on its socket. So every session goes through the relay. */
+class LocalDatabaseIT {
+    private static final Duration NOTICED = Duration.ofSeconds(2);
+
+    private LaunchedPostgres server;
+    private LocalDatabase database;
+    private Path folder;
+
+    @BeforeEach
+    void start(@TempDir Path temporary) throws IOException {
+        folder = temporary;
+        server = new LaunchedPostgres(folder);
+        new Deadline(server.launcher.state()).lift();
+        server.start();
+        database = new LocalDatabase(server.launcher.socket());
+        await().atMost(SOON).ignoreExceptions().until(() -> status().position().bytes() > 0);
+    }
+
+    @AfterEach
+    void stop() {
+        database.disconnect();
+        server.close();
+    }
+
+    @Test
+    void it_reports_the_settings_in_effect_and_slots_and_runs_a_checkpoint() throws Exception {
+        assertEquals(new CommitSettings.Read("on", ""), status().commits());
+        execute("CREATE DATABASE orders");
+        execute("ALTER DATABASE orders SET synchronous_commit = local");
+        execute("SELECT pg_create_physical_replication_slot('bandung')");
+        execute("ALTER SYSTEM SET max_connections = 77");
+        execute("SELECT pg_reload_conf()");
+
+        assertEquals("local", status().commits().synchronousCommit());
+        assertEquals("bandung", database.status().at("/slots/0/name").asText());
+        await().atMost(SOON)
+                .until(() -> database.status().at("/pendingRestart/0").asText().equals("max_connections"));
+
+        database.checkpoint();
+        assertTrue(server.log().contains("checkpoint complete"), server::log);
+    }
+
+    @Test
+    void a_consumer_is_ended_again_each_time_that_it_reconnects() throws Exception {
+        execute("SELECT pg_create_logical_replication_slot('debezium', 'test_decoding')");
+        try (var consumer = LaggingConsumer.start(
+                "127.0.0.1:%s/postgres".formatted(LaunchedPostgres.PORT), "debezium", "postgres", "")) {
+            await().atMost(SOON).until(() -> consumer.connections() > 0);
+
+            database.endConsumers();
+
+            await().atMost(SOON).until(() -> consumer.connections() > 3);
+        }
+    }
+
+    @Test
+    void an_idle_primary_and_commits_that_wait_for_a_standby_are_no_stall() throws Exception {
+        execute("ALTER SYSTEM SET synchronous_standby_names = 'absent'");
+        execute("SELECT pg_reload_conf()");
+        await().atMost(SOON).until(() -> status().commits().standbyNames().equals("absent"));
+        Future<?> commit = inBackground("CREATE TABLE waits ()");
+
+        Patience.throughout(
+                NOTICED.multipliedBy(3), Duration.ofMillis(500), () -> assertEquals(Optional.empty(), lastingStall()));
+
+        assertFalse(commit.isDone());
+    }
+
+    @Test
+    void a_wal_write_that_hangs_is_a_stall_until_it_has_ended() throws Exception {
+        execute("CREATE TABLE rows (n int)");
+
+        Path volume = folder.resolve("data/pg_wal");
+        try (var disk = new StallableDisk(volume)) {
+            execute("SELECT pg_switch_wal()"); // the segment that is open doesn't go through the mount
+            execute("INSERT INTO rows VALUES (1)");
+            disk.stall();
+            inBackground("INSERT INTO rows VALUES (2)");
+            Future<?> commit = inBackground("INSERT INTO rows VALUES (3)");
+
+            await().atMost(SOON).until(() -> lastingStall().equals(Optional.of("its WAL isn't written")));
+
+            disk.resume();
+            commit.get();
+            await().atMost(SOON).until(() -> lastingStall().isEmpty());
+        }
+    }
+
+    @Test
+    void a_full_data_volume_is_a_stall_until_there_is_room() throws Exception {
+        Path volume = server.data.resolve("pg_stat_tmp");
+        Command.run("mount", "-t", "tmpfs", "-o", "size=64k,mode=777", "disk", volume.toString());
+        try {
+            Command.attempt(List.of("dd", "if=/dev/zero", "of=" + volume.resolve("ballast")));
+            await().atMost(SOON).until(() -> lastingStall().equals(Optional.of("its data volume is full")));
+
+            Files.delete(volume.resolve("ballast"));
+            await().atMost(SOON).until(() -> lastingStall().isEmpty());
+        } finally {
+            Command.run("umount", "--lazy", volume.toString());
+        }
+    }
+
+    private Optional<String> lastingStall() {
+        try {
+            return status().stall()
+                    .filter(stall -> stall.lasted().compareTo(NOTICED) >= 0)
+                    .map(DatabaseStatus.Stall::cause);
+        } catch (IOException | InterruptedException _) {
+            return Optional.empty();
+        }
+    }
+
+    private DatabaseStatus status() throws IOException, InterruptedException {
+        return DatabaseStatus.parse(
+                Fields.parse(database.statusOrStall().toString().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private Future<?> inBackground(String sql) {
+        var task = new FutureTask<>(() -> {
+            execute(sql);
+            return sql;
+        });
+        Thread.startVirtualThread(task);
+        return task;
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection session = server.connect();
+                Statement statement = session.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+}
