@@ -250,9 +250,8 @@ spec:
                   loopWait: "10s"
                   retryTimeout: "10s"
                 description: "The timing that Patroni is configured with in every\
-                  \ city. A city whose Patroni is slower than this is reported and\
-                  \ may not become primary, because it would stop later than the other\
-                  \ cities expect."
+                  \ city. Without the fencing agent, a city whose Patroni is slower\
+                  \ than this may not become primary."
                 properties:
                   loopWait:
                     default: "10s"

@@ -28,6 +28,38 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: {application: patroni, cluster-name: orders-db}
+      # The fencing agent (docs/agent.md). Name your own image of Siaga in the city's kustomization:
+      #   images: [{name: ghcr.io/siaga-dev/siaga, newName: REGISTRY/siaga, newTag: VERSION}]
+      initContainers:
+        - name: siaga-agent
+          image: ghcr.io/siaga-dev/siaga
+          imagePullPolicy: IfNotPresent
+          restartPolicy: Always
+          args: [agent, --patroni-lock=endpoints, --scope-label=cluster-name]
+          env:
+            - name: CLUSTER_NAME
+              valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.labels['cluster-name']"}}
+            - name: POD_NAME
+              valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}
+            - name: POD_UID
+              valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}
+            - {name: OPERATOR_NAMESPACE, value: siaga-system}
+          startupProbe:
+            httpGet: {path: /liveness, port: 8018}
+            periodSeconds: 1
+            failureThreshold: 120
+          livenessProbe:
+            httpGet: {path: /liveness, port: 8018}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 3
+            terminationGracePeriodSeconds: 1
+          resources:
+            requests: {cpu: 100m, memory: 128Mi}
+            limits: {memory: 256Mi}
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          volumeMounts:
+            - {name: siaga-agent, mountPath: /var/run/siaga-fence}
       containers:
         - name: patroni
           image: ghcr.io/your-organisation/patroni:4.1-pg17 # Patroni 4.1 or newer, and pg_rewind
@@ -71,6 +103,9 @@ spec:
               valueFrom: {secretKeyRef: {name: orders-db-rest, key: username}}
             - name: PATRONI_RESTAPI_PASSWORD
               valueFrom: {secretKeyRef: {name: orders-db-rest, key: password}}
+            - {name: PATRONI_POSTGRESQL_BIN_POSTGRES, value: /usr/local/sbin/postgres}
+            - {name: PATRONI_POSTGRESQL_BIN_PG_CTL, value: /usr/local/sbin/pg_ctl}
+            - {name: PATRONI_POSTGRESQL_BIN_PG_REWIND, value: /usr/local/sbin/guard-rewind.sh}
           readinessProbe:
             httpGet: {path: /readiness, port: patroni}
             periodSeconds: 5
@@ -95,6 +130,7 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/postgresql/data}
             - {name: configuration, mountPath: /etc/patroni, readOnly: true}
+            - {name: siaga-agent, mountPath: /usr/local/sbin, subPath: siaga}
       volumes:
         - name: configuration
           projected:
@@ -103,6 +139,8 @@ spec:
               - configMap: {name: patroni}
               - configMap: {name: patroni-city}
               - configMap: {name: siaga-guards}
+        - name: siaga-agent
+          emptyDir: {medium: Memory, sizeLimit: 1Mi}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:

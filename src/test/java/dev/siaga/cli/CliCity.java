@@ -260,6 +260,7 @@ final class CliCity implements AutoCloseable {
                             podAntiAffinity:
                               requiredDuringSchedulingIgnoredDuringExecution:
                                 - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {cluster-name: orders-db}}}
+                          initContainers: [{name: siaga-agent, image: siaga, restartPolicy: Always}]
                           containers: [{name: patroni, image: patroni}]
                         """.formatted(number, namespace, node, version, number == 0 ? "primary" : "replica")
                                 .getBytes(java.nio.charset.StandardCharsets.UTF_8)))

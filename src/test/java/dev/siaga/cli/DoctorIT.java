@@ -102,11 +102,13 @@ class DoctorIT extends SpoiledCity {
                         new Mistake("fence", c -> failurePolicy("Ignore"), c -> failurePolicy("Fail")),
                         new Mistake(
                                 "Patroni and the fence",
-                                c -> config("\"loop_wait\": 10", "\"loop_wait\": 25"),
+                                c -> config(
+                                        "\"use_pg_rewind\"",
+                                        "\"pre_promote\": \"python3 /etc/patroni/guard-promotion.py\", \"use_pg_rewind\""),
                                 c -> config("", "")),
                         new Mistake(
                                 "Patroni and the fence",
-                                c -> config("\"ttl\": 30", "\"ttl\": 30, \"failsafe_mode\": true"),
+                                c -> config("\"ttl\": 30", "\"ttl\": 30, \"pause\": true"),
                                 c -> config("", "")),
                         new Mistake(
                                 "rewind",

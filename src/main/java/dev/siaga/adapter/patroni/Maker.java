@@ -161,7 +161,7 @@ public enum Maker {
         };
     }
 
-    /** Crunchy's operator offers no way to put the launcher on the PATH. So there Patroni alone must stop a primary. */
+    /** No patch adds the fencing agent to the Pods of Crunchy's operator. So there Patroni alone must stop a primary. */
     public boolean fencedByPatroni() {
         return this == CRUNCHY;
     }

@@ -79,7 +79,7 @@ final class Parsing {
                 answer.looseFlag("pause"),
                 answer.looseFlag("failsafe_mode"),
                 answer.object("postgresql")
-                        .flatMap(section -> section.text("before_stop"))
+                        .flatMap(section -> section.word("before_stop"))
                         .filter(script -> !script.isBlank())
                         .isPresent(),
                 answer.object("standby_cluster").flatMap(Parsing::standbyCluster),

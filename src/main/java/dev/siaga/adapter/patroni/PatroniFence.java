@@ -40,7 +40,8 @@ public final class PatroniFence {
      * Why this city may not be promoted with Patroni's settings, with the remedy.
      *
      * @param place where a setting is to be changed so that nobody undoes it, such as " in spec.patroni"; empty if in Patroni itself
-     * @param agents whether fencing agents stop the primary. Then it doesn't matter whether Patroni does
+     * @param agents whether fencing agents stop the primary. Then it doesn't matter whether Patroni does, or how soon
+     *
      */
     public static Optional<String> fault(Observation.Settings settings, Timing timing, String place, boolean agents) {
         if (settings.paused()) {
@@ -49,6 +50,11 @@ public final class PatroniFence {
         if (settings.failsafe() && !agents) {
             return Optional.of(
                     "Patroni has failsafe_mode or postgresql.before_stop, so without the fencing agent nothing is sure to stop a primary: remove before_stop, and set failsafe_mode: false"
+                            + place);
+        }
+        if (settings.timing().slowerThan(timing.lock()) && !agents) {
+            return Optional.of(
+                    "Patroni's ttl, loop_wait or retry_timeout is longer than the policy's patroni section says: add the fencing agent, or lower it"
                             + place);
         }
         return wrongClock(settings, timing).or(() -> tooOld(settings));

@@ -136,7 +136,7 @@ public record FailoverPolicySpec(
 
         @Default(FailoverPolicySpec.PATRONI)
         @JsonPropertyDescription(
-                "The timing that Patroni is configured with in every city. A city whose Patroni is slower than this is reported and may not become primary, because it would stop later than the other cities expect.")
+                "The timing that Patroni is configured with in every city. Without the fencing agent, a city whose Patroni is slower than this may not become primary.")
         PatroniTiming patroni,
 
         @JsonPropertyDescription(

@@ -25,7 +25,8 @@ final class PatroniChecks {
         boolean agents = facts.failover().agents();
         Stream.<Function<Timing, Observation.Settings>>of(
                         timing -> sole(timing.lock(), settings.paused(), false),
-                        timing -> sole(timing.lock(), false, settings.failsafe()))
+                        timing -> sole(timing.lock(), false, settings.failsafe()),
+                        _ -> sole(settings.timing(), false, false))
                 .flatMap(only -> PatroniFence.fault(only.apply(policy), policy, owner.place(), agents).stream())
                 .forEach(fault -> findings.add(Finding.told(FENCE, fault)));
         Doctor.when(

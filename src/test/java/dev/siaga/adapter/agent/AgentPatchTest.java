@@ -1,6 +1,7 @@
 package dev.siaga.adapter.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -8,23 +9,28 @@ import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentPatchTest {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final AgentPatch PATCH = new AgentPatch("example.org/siaga:1", "siaga-system", false, "version");
     private static final AgentPatch LATER = new AgentPatch("example.org/siaga:2", "siaga-system", false, "version");
 
-    @Test
-    void the_sample_has_what_the_patch_adds() throws IOException {
-        JsonNode sample = YAML.readTree(new File("config/samples/complete/base/database/members/agent.yaml"))
-                .path("spec");
-        String image = sample.at("/template/spec/initContainers/0/image").asText();
+    @ParameterizedTest
+    @ValueSource(strings = {"/initContainers", "/volumes", "/containers/0/env", "/containers/0/volumeMounts"})
+    void the_sample_has_what_the_patch_adds(String list) throws IOException {
+        JsonNode sample = YAML.readTree(new File("config/samples/complete/base/database/members/statefulset.yaml"))
+                .at("/spec/template/spec");
+        String image = sample.at("/initContainers/0/image").asText();
+        JsonNode patch = new AgentPatch(image, "siaga-system", true, "cluster-name")
+                .ofStatefulSet("patroni")
+                .at("/spec/template/spec");
 
+        List<JsonNode> added = patch.at(list).valueStream().toList();
+        assertFalse(added.isEmpty());
         assertEquals(
-                new AgentPatch(image, "siaga-system", true, "cluster-name")
-                        .ofStatefulSet("patroni")
-                        .path("spec"),
-                sample);
+                added, sample.at(list).valueStream().filter(added::contains).toList());
     }
 
     @Test

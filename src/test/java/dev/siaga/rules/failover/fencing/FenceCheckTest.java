@@ -32,6 +32,14 @@ class FenceCheckTest {
     }
 
     @Test
+    void a_patroni_slower_than_the_policy_says_is_unsound() {
+        Timing.LockTiming slow =
+                PatroniFence.timing(Duration.ofSeconds(20), Duration.ofSeconds(3), Duration.ofSeconds(3));
+
+        assertTrue(fault(with(false, false, slow)).orElseThrow().contains("loop_wait"));
+    }
+
+    @Test
     void a_clock_beyond_the_margin_is_unsound() {
         assertEquals(Optional.empty(), fault(GOOD.measured(Given.TIMING.margin(), Optional.empty())));
         assertTrue(fault(GOOD.measured(Given.TIMING.margin().plusMillis(1), Optional.empty()))
