@@ -75,7 +75,7 @@ public final class StartSight {
     }
 
     /** Whether a member hasn't run since a start of it failed, and wasn't cloned for that. */
-    synchronized boolean hasFailingMember() {
+    public synchronized boolean hasFailingMember() {
         return !cloned.containsAll(failingSince.keySet());
     }
 

@@ -1,4 +1,5 @@
 package dev.siaga.simulation;
+import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -79,5 +80,14 @@ class CloudNativePgHistoriesTest {
             long seed, int cities, Estate.Commits commits, Mutant mutant, List<Fault> faults) {
         return History.play(seed, new SimEstate(seed, cities, commits, SimEngine.CLOUDNATIVEPG, mutant, null), faults)
                 .broken();
+    }
+
+    /** Three cities begin a timeline of the same number, and the first one is primary for only 12 ms. */
+    @Test
+    void a_loss_is_not_counted_from_a_fork_of_another_timeline_with_the_same_number() {
+        SimEngine engine = SimEngine.CLOUDNATIVEPG;
+        var estate = new SimEstate(1076, 3, Estate.Commits.ALONE, engine, Mutant.NONE, null);
+
+        assertEquals(Optional.empty(), History.play(1076, estate, engine.faults()).broken());
     }
 }

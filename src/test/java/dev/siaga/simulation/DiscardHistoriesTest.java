@@ -1,4 +1,5 @@
 package dev.siaga.simulation;
+import dev.siaga.rules.failover.model.Estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,5 +57,10 @@ class DiscardHistoriesTest {
         heal.run();
         Histories.pass(estate, 60);
         return estate;
+    }
+
+    @Test
+    void a_member_that_is_starting_at_every_other_poll_is_inspected_and_cloned_again() {
+        Histories.hold(3, Estate.Commits.WAIT, List.of(1885L), SimEngine.PATRONI.faults());
     }
 }
