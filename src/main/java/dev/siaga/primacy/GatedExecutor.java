@@ -44,10 +44,11 @@ class GatedExecutor {
             engines.of(estate).readCopies(estate);
         }
         if (decision.settled()) {
- // Between two failed starts of a member nothing is to be cloned. The gate would never get past its inspection.
- if (!estate.members().starts().hasFailingMember()) {
- estate.health().storage().forgetInspection();
- }
+            // Between two failed starts of a member nothing is to be cloned. The gate would never get past its
+            // inspection.
+            if (!estate.members().starts().hasFailingMember()) {
+                estate.health().storage().forgetInspection();
+            }
             if (!estate.estate().paused() && expiry.isDue(estate)) {
                 expiry.dueIn(estate, EXPIRE_EVERY);
                 engines.of(estate).expireCopies(estate);

@@ -1,5 +1,4 @@
 package dev.siaga.simulation;
-import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -88,6 +88,7 @@ class CloudNativePgHistoriesTest {
         SimEngine engine = SimEngine.CLOUDNATIVEPG;
         var estate = new SimEstate(1076, 3, Estate.Commits.ALONE, engine, Mutant.NONE, null);
 
-        assertEquals(Optional.empty(), History.play(1076, estate, engine.faults()).broken());
+        assertEquals(
+                Optional.empty(), History.play(1076, estate, engine.faults()).broken());
     }
 }

@@ -1,10 +1,10 @@
 package dev.siaga.simulation;
-import dev.siaga.rules.failover.model.Estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.rules.failover.model.Estate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -62,5 +62,10 @@ class DiscardHistoriesTest {
     @Test
     void a_member_that_is_starting_at_every_other_poll_is_inspected_and_cloned_again() {
         Histories.hold(3, Estate.Commits.WAIT, List.of(1885L), SimEngine.PATRONI.faults());
+    }
+
+    @Test
+    void an_old_primary_is_not_rewound_without_a_copy_if_the_first_new_timeline_was_never_recorded() {
+        Histories.hold(2, Estate.Commits.ALONE, List.of(2744L), SimEngine.PATRONI.faults());
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.model.Estate;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -54,5 +55,10 @@ class RestoredQuorumTest {
             estate.world.run(estate.world.now() + 50 * World.MS);
         }
         return estate.witness.accepting().getFirst().city;
+    }
+
+    @Test
+    void an_older_volume_does_not_take_over_by_a_record_from_before_commits_waited() {
+        Histories.hold(3, Estate.Commits.WAIT, List.of(2137L), SimEngine.PATRONI.faults());
     }
 }

@@ -70,6 +70,13 @@ public final class OlderData {
                         && s.observation()
                                 .designated()
                                 .filter(own -> behind(own, q, last))
+                                .isPresent()
+                // A record from a backup of the quorum may be from before commits began to wait.
+                || s.estate().commits().synchronous()
+                        && !last.syncStandbys().waits()
+                        && s.observation()
+                                .designated()
+                                .filter(own -> behindOthers(own, q, last))
                                 .isPresent();
     }
 
@@ -93,13 +100,16 @@ public final class OlderData {
                                 .formatted(other.city()));
     }
 
-    /** Only what came from this holder counts. An earlier primary may have more that nobody acknowledged. */
     private static boolean behind(Member.Running own, Reachable q, EpochRecord last) {
-        return own.position().compareTo(last.position()) < 0
-                || q.heartbeats().values().stream()
-                        .filter(other -> !other.city().equals(last.city()) && other.showsLog())
-                        .filter(other -> other.permitEpoch() >= last.epoch() && other.timeline() == last.timeline())
-                        .filter(other -> CandidateRanking.stranger(last, other).isEmpty())
-                        .anyMatch(other -> other.position().compareTo(own.position()) > 0);
+        return own.position().compareTo(last.position()) < 0 || behindOthers(own, q, last);
+    }
+
+    /** Only what came from this holder counts. An earlier primary may have more that nobody acknowledged. */
+    private static boolean behindOthers(Member.Running own, Reachable q, EpochRecord last) {
+        return q.heartbeats().values().stream()
+                .filter(other -> !other.city().equals(last.city()) && other.showsLog())
+                .filter(other -> other.permitEpoch() >= last.epoch() && other.timeline() == last.timeline())
+                .filter(other -> CandidateRanking.stranger(last, other).isEmpty())
+                .anyMatch(other -> other.position().compareTo(own.position()) > 0);
     }
 }

@@ -91,7 +91,14 @@ public record TimelineHistory(List<Branch> branches, List<Win> wins) {
         boolean forgotten = wins.stream().anyMatch(w -> w.epoch() > epoch && w.timeline() == 0);
         return forgotten
                 ? Optional.empty()
-                : log().filter(b -> b.epoch() > epoch).findFirst();
+                : log().filter(b -> b.epoch() > epoch).findFirst().filter(first -> !followsUntoldBranch(first, epoch));
+    }
+
+    /** A later winner stood before this branch's parent. So the log was left earlier, by a primary that nobody has seen. */
+    private boolean followsUntoldBranch(Branch first, long epoch) {
+        return wins.stream()
+                .anyMatch(
+                        won -> won.epoch() > epoch && won.epoch() <= first.epoch() && won.timeline() < first.parent());
     }
 
     /** Whether a holder after this epoch has said where it began. */

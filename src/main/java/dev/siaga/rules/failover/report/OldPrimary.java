@@ -45,19 +45,12 @@ public final class OldPrimary {
             TimelineHistory timelines, long epoch, Optional<TimelineHistory.Beginning> begun, Divergence shown) {
         return timelines
                 .leftAfter(epoch)
-.filter(fork -> !begunLater(timelines, epoch, fork))
-.filter(fork -> fork.parent() == shown.timeline()
+                .filter(fork -> fork.parent() == shown.timeline()
                         || begun.filter(own -> own.timeline() == shown.timeline() && had(fork, own.parent(), own.at()))
                                 .isPresent()
                         || timelines.wins().stream()
                                 .anyMatch(won -> won.epoch() == epoch && had(fork, won.timeline(), won.at())))
                 .isPresent();
-    }
-
-    /** A later winner stood before the fork's timeline. An old primary's timeline of that number is then another one. */
-    private static boolean begunLater(TimelineHistory timelines, long epoch, TimelineHistory.Branch fork) {
-        return timelines.wins().stream()
-                .anyMatch(won -> won.epoch() > epoch && won.epoch() <= fork.epoch() && won.timeline() > 0 && won.timeline() < fork.parent());
     }
 
     private static boolean had(TimelineHistory.Branch fork, long timeline, Lsn upTo) {
