@@ -124,8 +124,7 @@ public final class DemoMain {
 
         var recovered = recovery(fault.begun());
         progress.say("writes are accepted again, %.1f s after the power cut".formatted(seconds(recovered.getFirst())));
-        running.until("one primary", PATIENCE, () -> running.estate().primary().isPresent());
-        var primary = running.estate().primary().orElseThrow();
+        var primary = running.untilFound("one primary", PATIENCE, running.estate()::primary);
         var diverged = Divergence.bytes(oldData, primary);
 
         standard.remove(lost);

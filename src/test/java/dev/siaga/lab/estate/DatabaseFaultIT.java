@@ -80,7 +80,7 @@ class DatabaseFaultIT extends FaultScenario {
     }
 
     private void takeEveryConnection(List<Connection> taken) {
-        var leader = running().estate().primary().orElseThrow();
+        var leader = running().estate().awaitPrimary();
         var refusal = assertThrows(SQLException.class, () -> {
             while (true) {
                 taken.add(connect(leader));

@@ -46,12 +46,12 @@ class FailoverIT extends FaultScenario {
     void a_city_that_is_cut_off_turns_read_only_before_another_is_promoted_and_gives_up_what_only_it_had()
             throws Exception {
         var oldData =
-                Divergence.dataFolder(running(), running().estate().primary().orElseThrow());
+                Divergence.dataFolder(running(), running().estate().awaitPrimary());
         lab().cutOff(old().name());
 
         var primary = replaced("cut-off");
         assertEquals("read-only", running().estate().role(old()));
-        var diverged = Divergence.bytes(oldData, running().estate().primary().orElseThrow());
+        var diverged = Divergence.bytes(oldData, running().estate().awaitPrimary());
         assertTrue(diverged > 0, "its own client wrote until the fence closed");
 
         lab().healAll();

@@ -64,7 +64,7 @@ class FiveCitiesIT {
                 .sorted()
                 .toList();
         running.until("one primary", PATIENCE, () -> running.estate().primary().isPresent());
-        var primary = running.estate().primary().orElseThrow().city();
+        var primary = running.estate().awaitPrimary().city();
         running.awaitWhole(primary, PATIENCE);
         var wholeAgain = Duration.between(fault.begun(), Instant.now());
         assertTrue(left.contains(primary));

@@ -64,7 +64,7 @@ class FrozenIT extends FaultScenario {
     @Order(3)
     @Fault("frozen-patroni")
     void a_frozen_patroni_whose_database_runs_on_is_ended_by_its_kubelet() {
-        var leader = running().estate().primary().orElseThrow();
+        var leader = running().estate().awaitPrimary();
         freezePatroni(leader);
 
         awaitEnded(1);

@@ -77,7 +77,7 @@ class IncidentPathIT {
                 "an incident of the failover",
                 PATIENCE,
                 () -> !failovers(survivors).isEmpty());
-        var primary = running.estate().primary().orElseThrow().city();
+        var primary = running.estate().awaitPrimary().city();
         running.until(
                 "its page", PATIENCE, () -> !taken(primary, "/pager/first").isEmpty());
         var told = failover(primary).getStatus().timeline().getFirst().text();

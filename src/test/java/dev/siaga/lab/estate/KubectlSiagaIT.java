@@ -136,7 +136,7 @@ class KubectlSiagaIT extends FaultScenario {
                                 .primary()
                                 .filter(member -> !member.city().equals(old()))
                                 .isPresent());
-        City next = running().estate().primary().orElseThrow().city();
+        City next = running().estate().awaitPrimary().city();
         assertNotEquals(old(), next);
         running()
                 .judges()

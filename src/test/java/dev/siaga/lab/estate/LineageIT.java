@@ -124,7 +124,7 @@ class LineageIT extends FaultScenario {
                         "one primary",
                         PATIENCE,
                         () -> running().estate().primary().isPresent());
-        var primary = running().estate().primary().orElseThrow().city();
+        var primary = running().estate().awaitPrimary().city();
         assertNotEquals(dying, primary);
         return primary;
     }
@@ -145,7 +145,7 @@ class LineageIT extends FaultScenario {
         faultBegins();
         var begun = Instant.now();
         var members = running().estate().members(old());
-        var leader = running().estate().primary().orElseThrow();
+        var leader = running().estate().awaitPrimary();
         var replica = members.stream().filter(member -> !member.equals(leader)).findFirst();
         var moved = CompletableFuture.runAsync(() -> switchOver(leader, replica.orElseThrow()));
         while (leader.status().isPrimary() && Instant.now().isBefore(begun.plusSeconds(20))) {
@@ -194,7 +194,7 @@ class LineageIT extends FaultScenario {
 
     /** In the database that a rewind connects to: what a role may do with the system's functions is said in each. */
     private void administer(String statement) throws SQLException {
-        Superuser.run(running().estate().primary().orElseThrow(), "postgres", statement);
+        Superuser.run(running().estate().awaitPrimary(), "postgres", statement);
     }
 
     private void awaitEverywhereReplayed() {

@@ -52,7 +52,7 @@ class NoMoveIT extends FaultScenario {
     @Order(1)
     @Fault("operator-restarted")
     void restarting_or_crashing_the_operator_moves_nothing() {
-        var primary = running().estate().primary().orElseThrow();
+        var primary = running().estate().awaitPrimary();
         var epoch = running().policies().epoch();
         var handovers = running().judges().probe().handovers().size();
 
@@ -62,7 +62,7 @@ class NoMoveIT extends FaultScenario {
         running().until("the rolling restart to end", PATIENCE, () -> OperatorInstall.isWhole(lab(), old()));
 
         assertEquals(
-                primary, running().estate().primary().orElseThrow(), running().policies()::summary);
+                primary, running().estate().awaitPrimary(), running().policies()::summary);
         assertEquals(epoch, running().policies().epoch(), running().policies()::summary);
         assertEquals(handovers, running().judges().probe().handovers().size());
         assertTrue(

@@ -45,7 +45,7 @@ class PromotionUnderWayIT extends FaultScenario {
     @Fault("promotion-awaited")
     void writers_are_led_to_the_winner_before_it_writes_and_their_sessions_outlast_the_promotion() throws Exception {
         var to = others().getFirst();
-        var primary = running().estate().primary().orElseThrow();
+        var primary = running().estate().awaitPrimary();
         var heir = running().estate().standbyLeader(to);
         patchPolicy("{\"databaseDownAfter\": \"60s\"}");
         try (var reader = holdingReplayBack(primary, heir);
@@ -68,7 +68,7 @@ class PromotionUnderWayIT extends FaultScenario {
 
     /** The query ends when the new primary has written for a while: then the old city's member would open. */
     private void outlivesItsLock(String scenario, Runnable justBefore) throws Exception {
-        var leader = running().estate().primary().orElseThrow();
+        var leader = running().estate().awaitPrimary();
         var standby = running().estate().members(old()).stream()
                 .filter(member -> !member.pod().equals(leader.pod()))
                 .findFirst()

@@ -113,7 +113,7 @@ class PublicNamesFailoverIT extends FaultScenario {
     }
 
     private City primary() {
-        return running().estate().primary().orElseThrow().city();
+        return running().estate().awaitPrimary().city();
     }
 
     /** Where the name leads by each city with power that publishes it. */

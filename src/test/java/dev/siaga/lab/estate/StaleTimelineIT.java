@@ -56,7 +56,7 @@ class StaleTimelineIT extends FaultScenario {
 
     /** Without a stream Patroni tells the timeline of the last checkpoint: it is the present one where nothing has moved for some minutes. */
     private void awaitCheckpoint(List<DatabaseMember> leaders, long timeline) throws SQLException {
-        Superuser.run(running().estate().primary().orElseThrow(), "orders", "CHECKPOINT");
+        Superuser.run(running().estate().awaitPrimary(), "orders", "CHECKPOINT");
         running().until("a checkpoint on timeline " + timeline, PATIENCE, () -> {
             for (var leader : leaders) {
                 Superuser.run(leader, "orders", "CHECKPOINT");

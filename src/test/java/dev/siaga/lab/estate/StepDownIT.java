@@ -24,7 +24,7 @@ class StepDownIT extends FaultScenario {
     @Order(1)
     @Fault("leader-drained")
     void a_drained_leader_is_replaced_inside_its_city() {
-        var leader = running().estate().primary().orElseThrow();
+        var leader = running().estate().awaitPrimary();
         var node = pod(leader).getSpec().getNodeName();
         cordon(leader.city(), node, true);
         assertTrue(client(leader.city())
@@ -54,7 +54,7 @@ class StepDownIT extends FaultScenario {
     @Order(2)
     @Fault("leader-killed")
     void a_leader_that_is_killed_comes_back_or_is_replaced_inside_its_city() {
-        var leader = running().estate().primary().orElseThrow();
+        var leader = running().estate().awaitPrimary();
         lab().killPod(leader.city().name(), Estate.NAMESPACE, leader.pod());
 
         tell("leader-killed", running().awaitRecovery(begun(), old(), RTO));

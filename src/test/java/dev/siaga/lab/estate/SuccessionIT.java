@@ -181,7 +181,7 @@ class SuccessionIT extends FaultScenario {
         assertNotEquals(
                 "0",
                 Superuser.ask(
-                        running().estate().primary().orElseThrow(),
+                        running().estate().awaitPrimary(),
                         "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_replication WHERE strpos(application_name, '%s') = 0"
                                 .formatted(city)));
     }

@@ -28,7 +28,7 @@ class SynchronousHandoverIT extends WaitingCommitsScenario {
         faultBegins();
         running().estate().pointStreams(old(), "nobody");
         Superuser.ask(
-                running().estate().primary().orElseThrow(),
+                running().estate().awaitPrimary(),
                 "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_replication WHERE sync_state = 'quorum'");
         Replacement seen;
         try {

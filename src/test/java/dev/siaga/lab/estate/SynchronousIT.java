@@ -61,7 +61,7 @@ class SynchronousIT extends WaitingCommitsScenario {
     @Fault("synchronous-sessions-refused")
     void a_primary_that_streams_but_refuses_its_patroni_is_replaced_by_another_city() throws Exception {
         giveUpSoon();
-        var leader = running().estate().primary().orElseThrow();
+        var leader = running().estate().awaitPrimary();
         var database = Superuser.ask(leader, "SELECT oid FROM pg_database WHERE datname = 'postgres'");
         var file = Divergence.dataFolder(running(), leader).resolve("base", database, "PG_VERSION");
         var version = ByteBuffer.wrap(Files.readAllBytes(file));

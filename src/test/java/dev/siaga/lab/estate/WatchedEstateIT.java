@@ -141,7 +141,7 @@ class WatchedEstateIT {
     }
 
     private static City primary() {
-        return running().estate().primary().orElseThrow().city();
+        return running().estate().awaitPrimary().city();
     }
 
     private static PlacedCity seen(City city) {
