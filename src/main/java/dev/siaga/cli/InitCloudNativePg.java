@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What {@code init} writes for CloudNativePG: the estate's manifests, and the patch that prepares a city's Cluster.
@@ -23,8 +24,12 @@ import java.util.stream.Collectors;
  * @param found by city. It isn't empty
  */
 record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCluster> found, String operators) {
+    /** With both, the primary survives the same pause of the quorum. The fast one needs a faster network and better clocks. */
+    private static final String FAST_LEASE = "lease: {duration: 8s, renewEvery: 1s, margin: 1s}";
 
-    String manifests(Optional<String> witness, List<String> notes) {
+    private static final String STANDARD_LEASE = "lease: {duration: 10s, renewEvery: 2s, margin: 2s}";
+
+    String manifests(Optional<String> witness, InitProfile profile, List<String> notes) {
         String namespace = found.values().iterator().next().namespace();
         if (found.values().stream().anyMatch(one -> one.state().name().equals(estate))) {
             throw new Problem(
@@ -50,7 +55,9 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                 subjects:
                   - {kind: ServiceAccount, name: siaga, namespace: %s}
                 """.formatted(
-                notes.stream().map(note -> "# " + Words.printable(note) + "\n").collect(Collectors.joining()),
+                Stream.concat(Stream.of(profile.choice()), notes.stream())
+                        .map(note -> "# " + Words.printable(note) + "\n")
+                        .collect(Collectors.joining()),
                 InitManifests.policy(
                         estate,
                         namespace,
@@ -59,7 +66,7 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                                 cities,
                                 found.keySet(),
                                 city -> !found.get(city).state().replica()),
-                        "lease: {duration: 10s, renewEvery: 2s, margin: 2s}",
+                        profile.isFast() ? FAST_LEASE : STANDARD_LEASE,
                         "cloudNativePG: {retryTimeout: %ds} # the same as the agents' --retry-timeout"
                                 .formatted(CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT.toSeconds())),
                 witness.map(InitManifests::witness).orElse(""),

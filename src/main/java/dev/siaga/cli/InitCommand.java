@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -47,7 +48,7 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
             names = "--profile",
             paramLabel = "fast|standard",
             description =
-                    "The timeouts for Patroni's failover. By default they are fast, unless the network between the cities is slow or a control plane is managed by a cloud.")
+                    "The timeouts of a failover. By default they are fast, unless the network between the cities is slow or a control plane is managed by a cloud.")
     private Optional<String> profile = Optional.empty();
 
     @Option(names = "--scope", paramLabel = "SCOPE", description = "Patroni's scope, where a namespace has several.")
@@ -97,15 +98,15 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
         Search<FoundPatroni> patroni = onlyClusters
                 ? new Search<>(Map.of(), Optional.empty(), List.of())
                 : search(contexts, cluster -> PatroniSearch.in(cluster, scope));
+        Supplier<InitProfile> timeouts = () -> named.orElseGet(() ->
+                InitProfile.chosen(search(contexts, cluster -> InitProfile.Surroundings.of(cluster, operators))
+                        .byCity()));
         if (patroni.any().isPresent()) {
-            InitProfile timeouts = named.orElseGet(() ->
-                    InitProfile.chosen(search(contexts, cluster -> InitProfile.Surroundings.of(cluster, operators))
-                            .byCity()));
             write(InitManifests.of(
                     estate,
                     names,
                     witness,
-                    timeouts,
+                    timeouts.get(),
                     patroni.any().get(),
                     patroni.byCity(),
                     patroni.notes(),
@@ -126,14 +127,11 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
                             : "no Patroni cluster was found that Siaga can work with: "
                                     + String.join("; ", patroni.notes()));
         }
-        if (named.isPresent()) {
-            throw new Problem("--profile is only for Patroni: leave it out for CloudNativePG");
-        }
         if (agentImage.isPresent()) {
             throw new Problem("--agent-image is only for Patroni: with CloudNativePG, upgrade the operators first");
         }
         var init = new InitCloudNativePg(estate, names, found.byCity(), operators);
-        write(patchFor.map(init::patch).orElseGet(() -> init.manifests(witness, found.notes())));
+        write(patchFor.map(init::patch).orElseGet(() -> init.manifests(witness, timeouts.get(), found.notes())));
         return 0;
     }
 

@@ -96,7 +96,8 @@ final class InitOwners {
                 .filter(other -> !other.equals(city))
                 .map(InitManifests::slot)
                 .toList();
-        ObjectNode missing = OwnersSettings.missing(found.maker(), resource.spec(), found.settings(), timing, slots);
+        ObjectNode missing =
+                OwnersSettings.missing(found.maker(), resource.spec(), found.settings(), Optional.of(timing), slots);
         if (found.address().isEmpty()) {
             expose(missing, found.maker());
         }

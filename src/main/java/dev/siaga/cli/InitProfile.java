@@ -92,16 +92,18 @@ record InitProfile(Kind kind, String why) {
         return kind == Kind.FAST;
     }
 
-    /** Comments for the manifests: the choice, and what belongs to it outside of them. */
+    String choice() {
+        return "Profile: %s. %s".formatted(isFast() ? "fast" : "standard", why);
+    }
+
+    /** Comments for the manifests of Patroni's estates: the choice, and what belongs to it outside of them. */
     List<String> notes() {
         if (!isFast()) {
             return List.of(
-                    "Profile: standard. " + why,
-                    "For a shorter failover, run init with --profile fast (docs/failover-time.md).",
-                    AGENT);
+                    choice(), "For a shorter failover, run init with --profile fast (docs/failover-time.md).", AGENT);
         }
         return List.of(
-                "Profile: fast. " + why,
+                choice(),
                 "The primary stops if its API server pauses for 3 s, or the quorum for 4 s. If that can happen, run init with --profile standard.",
                 "These settings belong to the fast profile (docs/failover-time.md):",
                 "  PostgreSQL: wal_retrieve_retry_interval=200ms wal_receiver_timeout=5s wal_sender_timeout=5s",

@@ -44,8 +44,13 @@ final class OwnerFacts {
             OwnersResource resource,
             Timing.LockTiming policy,
             Collection<String> slots) {
+        // Where fencing agents can stop the primary, longer timeouts of Patroni are no fault.
         ObjectNode missing = OwnersSettings.missing(
-                maker, resource.spec(), new PatroniObjects(cluster, city).settings(), policy, slots);
+                maker,
+                resource.spec(),
+                new PatroniObjects(cluster, city).settings(),
+                Optional.of(policy).filter(_ -> maker.fencedByPatroni()),
+                slots);
         return missing.isEmpty() ? Optional.empty() : Optional.of(OwnersSettings.remedy(resource, missing));
     }
 }

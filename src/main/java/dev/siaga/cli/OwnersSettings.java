@@ -8,6 +8,7 @@ import dev.siaga.cli.doctor.Facts;
 import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,15 +27,19 @@ final class OwnersSettings {
      *
      * @param spec of the maker's resource
      * @param patroni what Patroni's configuration says now
-     * @param policy the slowest timing that the FailoverPolicy allows
+     * @param policy the slowest timing that is wanted, if any
      * @param slots those that this city keeps for the others
      */
     static ObjectNode missing(
-            Maker maker, JsonNode spec, Facts.Settings patroni, Timing.LockTiming policy, Collection<String> slots) {
+            Maker maker,
+            JsonNode spec,
+            Facts.Settings patroni,
+            Optional<Timing.LockTiming> policy,
+            Collection<String> slots) {
         ObjectNode missing = JsonNodeFactory.instance.objectNode();
         ObjectNode wanted = maker == Maker.ZALANDO
                 ? zalando(spec.path("patroni"), patroni, policy, slots)
-                : crunchy(spec.path("patroni"), patroni.timing(), policy, slots);
+                : crunchy(maker, spec.path("patroni"), patroni.timing(), policy, slots);
         if (!wanted.isEmpty()) {
             missing.set("patroni", wanted);
         }
@@ -54,15 +59,13 @@ final class OwnersSettings {
     }
 
     private static ObjectNode zalando(
-            JsonNode said, Facts.Settings patroni, Timing.LockTiming policy, Collection<String> slots) {
+            JsonNode said, Facts.Settings patroni, Optional<Timing.LockTiming> policy, Collection<String> slots) {
         ObjectNode wanted = JsonNodeFactory.instance.objectNode();
-        // Its operator may have a default of its own for what is left out.
-        if (said.path("failsafe_mode").asBoolean(patroni.failsafe())) {
-            wanted.put("failsafe_mode", false);
-        }
-        lower(wanted, said, "ttl", patroni.timing().ttl(), policy.ttl());
-        lower(wanted, said, "loop_wait", patroni.timing().loopWait(), policy.loopWait());
-        lower(wanted, said, "retry_timeout", patroni.timing().retryTimeout(), policy.retryTimeout());
+        policy.ifPresent(most -> {
+            lower(wanted, said, "ttl", patroni.timing().ttl(), most.ttl());
+            lower(wanted, said, "loop_wait", patroni.timing().loopWait(), most.loopWait());
+            lower(wanted, said, "retry_timeout", patroni.timing().retryTimeout(), most.retryTimeout());
+        });
         if (patroni.synchronous() && !said.path("synchronous_mode").asBoolean()) {
             wanted.put("synchronous_mode", true);
         }
@@ -72,14 +75,20 @@ final class OwnersSettings {
 
     /** Crunchy's, and Percona's, which was made from it: what isn't said has their default, and nothing of Patroni's own lasts. */
     private static ObjectNode crunchy(
-            JsonNode said, Timing.LockTiming actual, Timing.LockTiming policy, Collection<String> slots) {
+            Maker maker,
+            JsonNode said,
+            Timing.LockTiming actual,
+            Optional<Timing.LockTiming> policy,
+            Collection<String> slots) {
         ObjectNode wanted = JsonNodeFactory.instance.objectNode();
-        lower(wanted, said, "leaderLeaseDurationSeconds", actual.ttl(), policy.ttl());
-        lower(wanted, said, "syncPeriodSeconds", actual.loopWait(), policy.loopWait());
         JsonNode dynamic = said.path(DYNAMIC);
         ObjectNode more = JsonNodeFactory.instance.objectNode();
-        lower(more, dynamic, "retry_timeout", actual.retryTimeout(), policy.retryTimeout());
-        if (dynamic.path("failsafe_mode").asBoolean()) {
+        policy.ifPresent(most -> {
+            lower(wanted, said, "leaderLeaseDurationSeconds", actual.ttl(), most.ttl());
+            lower(wanted, said, "syncPeriodSeconds", actual.loopWait(), most.loopWait());
+            lower(more, dynamic, "retry_timeout", actual.retryTimeout(), most.retryTimeout());
+        });
+        if (maker.fencedByPatroni() && dynamic.path("failsafe_mode").asBoolean()) {
             more.put("failsafe_mode", false);
         }
         if (!slots.isEmpty() && !dynamic.path("postgresql").path("use_slots").asBoolean()) {

@@ -369,7 +369,7 @@ public final class EstateState implements EstateView {
         boolean asked = !needsVerifiedAgents() || !(agentFence() instanceof AgentFence.Unchecked);
         return seen.settings()
                 .flatMap(settings ->
-                        local().cloudNativePg() ? unfenced() : PatroniFence.wrongClock(settings, estate().timing()))
+                        local().cloudNativePg() ? agentFault() : PatroniFence.wrongClock(settings, estate().timing()))
                 .or(() -> ofGuard.filter(_ -> checked))
                 .or(() -> unfenced().filter(_ -> asked && !local().cloudNativePg()))
                 .or(() -> recorded.filter(_ -> !complete || !asked));

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InitCloudNativePgTest {
     private static final List<String> CITIES = List.of("jakarta", "bandung", "surabaya");
@@ -22,12 +24,22 @@ class InitCloudNativePgTest {
 
     @Test
     void the_manifests_name_each_cluster_and_prefer_the_city_that_is_primary() {
-        String manifests = init("orders", found()).manifests(Optional.empty(), List.of());
+        String manifests =
+                init("orders", found()).manifests(Optional.empty(), InitProfile.named("standard"), List.of());
 
         assertTrue(manifests.contains("preferredPrimary: bandung"), manifests);
         assertTrue(manifests.contains("cluster: db-surabaya"), manifests);
         assertTrue(manifests.contains("kind: Cluster, jsonPointers: [/spec/replica"), manifests);
         assertFalse(manifests.contains("CHANGE-ME"), manifests);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fast, 8s", "standard, 10s"})
+    void the_profile_sets_the_lease(String profile, String lease) {
+        String manifests = init("orders", found()).manifests(Optional.empty(), InitProfile.named(profile), List.of());
+
+        assertTrue(manifests.contains("# Profile: %s.".formatted(profile)), manifests);
+        assertTrue(manifests.contains("lease: {duration: %s,".formatted(lease)), manifests);
     }
 
     @Test
@@ -60,7 +72,10 @@ class InitCloudNativePgTest {
     @Test
     void what_it_cannot_write_is_refused_with_the_remedy() {
         Map<String, FoundCluster> found = found();
-        assertTrue(assertThrows(Problem.class, () -> init("db-jakarta", found).manifests(Optional.empty(), List.of()))
+        assertTrue(assertThrows(
+                        Problem.class,
+                        () -> init("db-jakarta", found)
+                                .manifests(Optional.empty(), InitProfile.named("standard"), List.of()))
                 .getMessage()
                 .contains("give the estate another name"));
 

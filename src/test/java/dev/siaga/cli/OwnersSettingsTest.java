@@ -8,6 +8,8 @@ import dev.siaga.adapter.wire.WrittenYaml;
 import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,9 +21,7 @@ class OwnersSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {}                                                       | {}                     |
-            patroni: {failsafe_mode: "true"}                         | {}                     | patroni: {failsafe_mode: false}
-            {}                                                       | {"failsafe_mode":true} | patroni: {failsafe_mode: false}
-            patroni: {failsafe_mode: "false"}                        | {"failsafe_mode":true} |
+            patroni: {failsafe_mode: "true"}                         | {"failsafe_mode":true} |
             patroni: {ttl: 60, loop_wait: 10}                        | {}                     | patroni: {ttl: 30}
             {}                                                       | {"synchronous_mode":1} | patroni: {synchronous_mode: true}
             patroni: {slots: {siaga_b: {type: physical}, own: {}}}   | {}                     | patroni: {slots: {siaga_b: {type: physical, cluster_type: primary}}}
@@ -53,11 +53,20 @@ class OwnersSettingsTest {
         assertMissing(Maker.CRUNCHY, spec, patroni, expected);
     }
 
+    @Test
+    void failsafe_mode_must_be_off_only_where_patroni_is_the_fence() {
+        String spec =
+                "patroni: {dynamicConfiguration: {failsafe_mode: true, postgresql: {use_slots: true}, slots: {siaga_b: {cluster_type: primary}}}}";
+
+        assertMissing(Maker.PERCONA, spec, "{}", null);
+        assertMissing(Maker.CRUNCHY, spec, "{}", "patroni: {dynamicConfiguration: {failsafe_mode: false}}");
+    }
+
     private static void assertMissing(Maker maker, String spec, String patroni, String missing) {
         var resource = new OwnersResource("postgresql orders-db", WrittenYaml.tree("spec", spec));
 
         var found = OwnersSettings.missing(
-                maker, resource.spec(), PatroniObjects.settings(patroni), POLICY, List.of("siaga_b"));
+                maker, resource.spec(), PatroniObjects.settings(patroni), Optional.of(POLICY), List.of("siaga_b"));
 
         assertEquals(
                 "set in the spec of the postgresql orders-db: " + (missing == null ? "" : missing),

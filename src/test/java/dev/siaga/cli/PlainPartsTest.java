@@ -258,7 +258,7 @@ class PlainPartsTest {
 
     @Test
     void init_names_what_is_missing_in_the_resource_of_zalandos_operator() {
-        var zalando = found("{\"failsafe_mode\": true}", Optional.empty(), Optional.empty(), Maker.ZALANDO);
+        var zalando = found("{}", Optional.empty(), Optional.empty(), Maker.ZALANDO);
 
         String text = InitManifests.of(
                 "orders",
@@ -273,7 +273,7 @@ class PlainPartsTest {
         assertTrue(text.contains("# Leave spec.standby of each as it is"), text);
         assertTrue(
                 text.contains(
-                        "# In jakarta, set in the spec of the postgresql orders-db: patroni: {failsafe_mode: false}, enableMasterLoadBalancer: true, allowedSourceRanges: [CHANGE-ME-to-the-networks-of-all-cities]\n"),
+                        "# In jakarta, set in the spec of the postgresql orders-db: enableMasterLoadBalancer: true, allowedSourceRanges: [CHANGE-ME-to-the-networks-of-all-cities]\n"),
                 text);
     }
 

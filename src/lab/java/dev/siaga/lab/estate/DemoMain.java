@@ -101,8 +101,7 @@ public final class DemoMain {
 
     /** Only for the failover: while whole cities start on one machine, a short permit would expire by itself. */
     private void usePolicyOfInit() throws IOException {
-        boolean profiles = !running.estate().maker().name().equals("cloudnativepg");
-        var spec = profiles ? InitPolicy.apply(running.lab()) : InitPolicy.apply(running.lab(), List.of());
+        var spec = InitPolicy.apply(running.lab());
         lease = DurationText.parse("lease", spec.at("/lease/duration").asText());
         progress.say(
                 "the policy is now what kubectl siaga init writes, with a lease of %d s".formatted(lease.toSeconds()));

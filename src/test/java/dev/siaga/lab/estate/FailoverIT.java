@@ -45,8 +45,7 @@ class FailoverIT extends FaultScenario {
     @Fault("cut-off")
     void a_city_that_is_cut_off_turns_read_only_before_another_is_promoted_and_gives_up_what_only_it_had()
             throws Exception {
-        var oldData =
-                Divergence.dataFolder(running(), running().estate().awaitPrimary());
+        var oldData = Divergence.dataFolder(running(), running().estate().awaitPrimary());
         lab().cutOff(old().name());
 
         var primary = replaced("cut-off");

@@ -61,8 +61,7 @@ class NoMoveIT extends FaultScenario {
         lab().operator(old().name()).restart();
         running().until("the rolling restart to end", PATIENCE, () -> OperatorInstall.isWhole(lab(), old()));
 
-        assertEquals(
-                primary, running().estate().awaitPrimary(), running().policies()::summary);
+        assertEquals(primary, running().estate().awaitPrimary(), running().policies()::summary);
         assertEquals(epoch, running().policies().epoch(), running().policies()::summary);
         assertEquals(handovers, running().judges().probe().handovers().size());
         assertTrue(

@@ -31,8 +31,8 @@ class SynchronousDrainIT extends WaitingCommitsScenario {
     @Fault("sync-local-switchover")
     void a_switchover_inside_the_city_and_a_deleted_primary_pod_keep_the_primary_in_its_city() throws Exception {
         var candidate = running().estate().replica(old());
-        var switched = localOutage(
-                () -> PatroniRest.switchover(running().estate().awaitPrimary(), candidate.pod()));
+        var switched =
+                localOutage(() -> PatroniRest.switchover(running().estate().awaitPrimary(), candidate.pod()));
         assertEquals(candidate.pod(), running().estate().awaitPrimary().pod());
 
         running().commitsWait(true);
