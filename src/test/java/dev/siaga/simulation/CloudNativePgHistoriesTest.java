@@ -85,10 +85,19 @@ class CloudNativePgHistoriesTest {
     /** Three cities begin a timeline of the same number, and the first one is primary for only 12 ms. */
     @Test
     void a_loss_is_not_counted_from_a_fork_of_another_timeline_with_the_same_number() {
+        assertHolds(1076);
+    }
+
+    @Test
+    void a_switchover_promotes_no_member_with_less_wal_if_its_own_one_fails() {
+        assertHolds(8778);
+    }
+
+    private static void assertHolds(long seed) {
         SimEngine engine = SimEngine.CLOUDNATIVEPG;
-        var estate = new SimEstate(1076, 3, Estate.Commits.ALONE, engine, Mutant.NONE, null);
+        var estate = new SimEstate(seed, 3, Estate.Commits.ALONE, engine, Mutant.NONE, null);
 
         assertEquals(
-                Optional.empty(), History.play(1076, estate, engine.faults()).broken());
+                Optional.empty(), History.play(seed, estate, engine.faults()).broken());
     }
 }

@@ -118,6 +118,7 @@ public final class FailoverDecider {
     private static Rules promoting(Snapshot s, Reachable q, Holder h) {
         return protectData(s, q)
                 .then("stop-promotion", () -> Promotion.stop(s, q, h))
+                .then("wait-for-switchover-member", () -> Promotion.awaitHandedMember(s, q, h))
                 .otherwise("promote", () -> Promotion.promote(s, h));
     }
 

@@ -60,6 +60,26 @@ final class Promotion {
                                 .formatted(s.engineName())));
     }
 
+    /** A switchover loses nothing. So if the member that it was won with has failed since, no other with less WAL is promoted. */
+    static Optional<FailoverDecision> awaitHandedMember(Snapshot s, Reachable q, Holder h) {
+        return q.holdersRecord().filter(won -> lacksHandedWal(s, won)).map(won -> {
+            String why = "the member that has every write of the switchover doesn't run";
+            return s.now().isBefore(won.since().plus(s.estate().databaseDownAfter(won.shortTerms())))
+                    ? new Hold(Reason.CATCHING_UP, why + ": waiting for it")
+                    : new StepDown(h.epoch(), Reason.DATABASE_DOWN, why + ": releasing the primary role");
+        });
+    }
+
+    private static boolean lacksHandedWal(Snapshot s, EpochRecord won) {
+        return won.timelines().wins().stream()
+                .filter(win -> win.epoch() == won.epoch() && win.handed())
+                .anyMatch(win -> s.observation()
+                        .designated()
+                        .filter(next -> next.timeline() <= win.timeline()
+                                && next.position().compareTo(win.at()) < 0)
+                        .isPresent());
+    }
+
     static FailoverDecision promote(Snapshot s, Holder h) {
         return new Promote(h.epoch(), Reason.EPOCH_WON, s.engineName() + " is still a standby cluster: promoting it");
     }
