@@ -7,7 +7,7 @@ import java.util.Optional;
 /** How a city's databases stop, and with which data they start again. */
 final class Restarts {
     /** An empty database that got this far would count as an upgrade of the estate's. */
-    private static final long SOON_WRITTEN = 4_000;
+    static final long SOON_WRITTEN = 4_000;
 
     private final SimEstate estate;
     private final World world;

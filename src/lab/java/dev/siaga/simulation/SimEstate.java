@@ -169,7 +169,10 @@ final class SimEstate {
             List<Member> accepting = witness.accepting();
             if (!accepting.isEmpty()) {
                 Member at = world.oneOf(accepting);
-                if (!at.database.diskFull && at.database.stalledAt.isEmpty() && network.open(city, at.city.index)) {
+                if (!at.database.diskFull
+                        && at.database.stalledAt.isEmpty()
+                        && network.open(city, at.city.index)
+                        && !outgrows(at.database.log)) {
                     long lsn = at.database.log.lsn() + world.between(1, 100);
                     at.database.log = new End(at.database.log.timeline(), lsn);
                     writes++;
@@ -178,6 +181,11 @@ final class SimEstate {
             }
             write(world.random.nextInt(names.size()));
         });
+    }
+
+    /** A simulated estate is only seconds old. In a dry run an empty database would soon have more WAL than it. */
+    private static boolean outgrows(End log) {
+        return !log.timeline().system.equals(Member.SYSTEM) && log.lsn() > Restarts.SOON_WRITTEN / 2;
     }
 
     /** What still keeps the estate from being one primary with streaming standbys; empty when it has converged. */
