@@ -15,7 +15,7 @@ record MemberOrders(PatroniClient patroni, PatroniMembers members, PatroniAnnota
     /** So many loops Patroni has for choosing by itself. */
     private static final int LOOPS = 2;
 
-    /** Makes it the leader of a standby city. */
+    /** Makes it the leader of a city that has none. */
     Optional<String> lead(EstateState estate, String name) {
         Timing.LockTiming timing = estate.observation()
                 .settings()

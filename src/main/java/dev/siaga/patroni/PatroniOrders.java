@@ -10,6 +10,7 @@ import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 
 /** Carries out orders by Patroni's REST API, its configuration and its Pods. */
@@ -116,8 +117,27 @@ public class PatroniOrders {
             estate.permitSight().onlyLeader(seen.at()).ifPresent(member -> notes.unlockFor(estate.local(), member));
             // A member that was refused the lock would try again only in its next loop.
             if (seen.leaderless() && estate.permit() instanceof Permit.Primary permit) {
-                permit.member().filter(seen::runs).ifPresent(member -> changes.wake(estate, member));
+                permit.member().filter(seen::runs).ifPresent(member -> {
+                    replaceCandidate(estate, seen, member);
+                    changes.wake(estate, member);
+                });
             }
+        }
+    }
+
+    /** After an unfinished switchover Patroni promotes only its candidate, and Siaga never names one that lacks WAL. */
+    private void replaceCandidate(EstateState estate, Observation seen, String permitted) {
+        List<String> behind = seen.running(permitted).stream()
+                .flatMap(named -> seen.members().stream()
+                        .filter(other -> other instanceof Member.Running replica && named.isAheadOf(replica)))
+                .map(Member::name)
+                .toList();
+        if (!behind.isEmpty()
+                && notes.switchover(estate.local())
+                        .flatMap(LocalSwitchover::candidate)
+                        .filter(behind::contains)
+                        .isPresent()) {
+            single.lead(estate, permitted);
         }
     }
 

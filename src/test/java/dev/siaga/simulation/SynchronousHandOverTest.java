@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.model.Estate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,5 +79,11 @@ class SynchronousHandOverTest {
         assertNotEquals(old, estate.witness.accepting().getFirst().city);
         assertTrue(estate.world.now() - estate.lastWrite < 2 * World.S, "commits are acknowledged again");
         assertEquals(0, estate.witness.losses.writes);
+    }
+
+    @Test
+    void an_unfinished_switchover_of_patroni_gets_another_candidate_if_its_own_lacks_wal() {
+        Histories.hold(3, Estate.Commits.WAIT, List.of(10201L), SimEngine.PATRONI.faults());
+        Histories.hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(8459L), SimEngine.PATRONI.faults());
     }
 }

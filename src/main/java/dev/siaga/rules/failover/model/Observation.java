@@ -256,7 +256,7 @@ public sealed interface Observation {
         return passesOver(name) || members().stream().map(Member::name).anyMatch(Member.deleted(name)::equals);
     }
 
-    private Optional<Member.Running> running(String name) {
+    default Optional<Member.Running> running(String name) {
         return runningMembers().filter(m -> m.name().equals(name)).findFirst();
     }
 
