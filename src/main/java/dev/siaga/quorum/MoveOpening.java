@@ -102,7 +102,8 @@ record MoveOpening(EstateState estate, QuorumReading seen, long epoch, String re
                 old.map(member -> new LastPrimary(member.name(), member.timeline()))
                         .or(now::lastPrimary)
                         .or(() -> recorded),
-                old.map(Member.Running::position),
+                // A poll from before the fence shows a primary that went on writing.
+                old.filter(member -> member.role() != Member.Role.PRIMARY).map(Member.Running::position),
                 Optional.empty(),
                 Optional.empty(),
                 false);

@@ -1,5 +1,6 @@
 package dev.siaga.quorum;
 
+import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.adapter.etcd.Compare;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.KeyValue;
@@ -49,7 +50,9 @@ public class Moves {
      * looked would call others to a primary that is none.
      */
     public boolean complete(EstateState estate, long epoch) {
-        Optional<Member.Running> primary = estate.observation().running(Member.Role.PRIMARY);
+        Observation polled = estate.observation();
+        Optional<Member.Running> primary =
+                polled.running(Member.Role.PRIMARY).filter(_ -> !beforeTheWin(estate, epoch, polled));
         Optional<Instant> writable =
                 estate.lastReign().outages().in(epoch).writable().map(Outage.End::at);
         boolean news = estate.reading()
@@ -92,6 +95,14 @@ public class Moves {
                             estate.patience());
                 })
                 .isPresent();
+    }
+
+    /** A city that wins again after its own fence may still have a poll that shows the old primary. */
+    private static boolean beforeTheWin(EstateView estate, long epoch, Observation polled) {
+        QuorumReading reading = estate.reading();
+        return reading.move(epoch).filter(PrimaryChange::adoption).isEmpty()
+                && polled instanceof Observation.Observed seen
+                && reading.epoch().filter(won -> seen.at().isBefore(won.since())).isPresent();
     }
 
     /**

@@ -93,6 +93,11 @@ class CloudNativePgHistoriesTest {
         assertHolds(8778);
     }
 
+    @Test
+    void a_city_that_wins_again_counts_no_loss_from_a_poll_before_its_fence() {
+        assertHolds(16594);
+    }
+
     private static void assertHolds(long seed) {
         SimEngine engine = SimEngine.CLOUDNATIVEPG;
         var estate = new SimEstate(seed, 3, Estate.Commits.ALONE, engine, Mutant.NONE, null);
