@@ -18,20 +18,21 @@
     <operatorsdk.version>7.7.3</operatorsdk.version>
     <quarkus-test-kubernetes-client.version>3.34.2</quarkus-test-kubernetes-client.version>
     <picocli.version>4.7.7</picocli.version>
-    <archunit.version>1.5.0</archunit.version>
-    <cyclonedx.version>2.9.1</cyclonedx.version>
-    <greenmail.version>2.1.8</greenmail.version>
-    <hikari.version>7.0.2</hikari.version>
-    <selenium.version>4.38.0</selenium.version>
-    <axe-core.version>4.11.0</axe-core.version>
-    <prometheus-metrics.version>1.4.1</prometheus-metrics.version>
-    <checker-qual.version>3.49.0</checker-qual.version>
-    <build-helper.version>3.6.2</build-helper.version>
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <clean-plugin.version>2.5</clean-plugin.version>
-    <error-prone.version>2.53.0</error-prone.version>
-    <surefire.version>3.6.1</surefire.version>
-    <spotless.version>3.11.0</spotless.version>
+    <archunit.version>1.5.1</archunit.version>
+    <cyclonedx.version>2.9.3</cyclonedx.version>
+    <greenmail.version>2.1.19</greenmail.version>
+    <hikari.version>7.1.0</hikari.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe-core.version>4.14.1</axe-core.version>
+    <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
+    <build-helper.version>3.9.1</build-helper.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <clean-plugin.version>3.5.0</clean-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <surefire.version>3.7.0</surefire.version>
+    <spotless.version>3.12.0</spotless.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <skipITs>true</skipITs>
     <!-- The long fault scenarios; `make test-all` runs them too. -->
@@ -270,6 +271,24 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${enforcer-plugin.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+                <requireJavaVersion><version>${maven.compiler.release}</version></requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>

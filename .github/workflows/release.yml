@@ -18,8 +18,9 @@ jobs:
     timeout-minutes: 240
     container: {image: "debian:12@sha256:813017f3d62be4b5891a7acca6a01bdcd4b8513daa81b1ab99d3a50385b26931", options: --privileged}
     steps:
-      - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git make maven procps python3
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git make procps python3-venv
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+      - run: .github/install-toolchain
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with: {distribution: temurin, java-version: "25"}
       - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
@@ -49,8 +50,9 @@ jobs:
           - {name: amd64, runner: ubuntu-24.04, java: graalvm-community}
           - {name: arm64, runner: ubuntu-24.04-arm, java: graalvm-community}
     steps:
-      - run: apt-get update -q && apt-get install -y -q --no-install-recommends build-essential ca-certificates curl git maven procps python3 zlib1g-dev
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends build-essential ca-certificates curl git procps python3-venv zlib1g-dev
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+      - run: .github/install-toolchain
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with: {distribution: "${{ matrix.java }}", java-version: "25"}
       - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0

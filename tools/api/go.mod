@@ -1,6 +1,6 @@
 module siaga.dev/tools/api
 
-go 1.26.0
+go 1.27.0
 
 tool siaga.dev/tools/api
 

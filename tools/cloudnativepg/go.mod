@@ -1,6 +1,6 @@
 module siaga.dev/tools/cloudnativepg
 
-go 1.26.6
+go 1.27.0
 
 tool github.com/cloudnative-pg/cloudnative-pg/cmd/manager
 

@@ -1,6 +1,6 @@
 module siaga.dev/tools/conftest
 
-go 1.26.8
+go 1.27.0
 
 tool github.com/open-policy-agent/conftest
 

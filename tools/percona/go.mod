@@ -1,6 +1,6 @@
 module siaga.dev/tools/percona
 
-go 1.26.0
+go 1.27.0
 
 tool (
 	github.com/percona/percona-postgresql-operator/v2/cmd/pgbackrest
