@@ -678,6 +678,40 @@ spec:
                 - message: "caSecret is set but scheme is http: set scheme: https,\
                     \ or remove caSecret"
                   rule: "!has(self.caSecret) || self.scheme == 'https'"
+              poolers:
+                description: "The city's PgBouncers. Siaga pauses their databases\
+                  \ whose host is the Service <policy>-rw during a switchover, and\
+                  \ reconnects them when the primary changes. Left out: it does neither."
+                items:
+                  properties:
+                    credentialsSecret:
+                      description: "Name of a Secret in the same namespace with the\
+                        \ keys username and password of one of PgBouncer's admin_users."
+                      maxLength: 253
+                      minLength: 1
+                      type: "string"
+                    matchLabels:
+                      additionalProperties:
+                        maxLength: 63
+                        pattern: "^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$"
+                        type: "string"
+                      description: "Labels of the Pods."
+                      maxProperties: 8
+                      minProperties: 1
+                      type: "object"
+                    port:
+                      default: 6432
+                      description: "PgBouncer's listen_port."
+                      maximum: 65535.0
+                      minimum: 1.0
+                      type: "integer"
+                  required:
+                  - "credentialsSecret"
+                  - "matchLabels"
+                  type: "object"
+                maxItems: 4
+                minItems: 1
+                type: "array"
               publicAddresses:
                 description: "This city's addresses for the public names of the FailoverPolicy,\
                   \ if they differ from those that the other cities use."

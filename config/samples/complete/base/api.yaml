@@ -24,7 +24,7 @@ spec:
           image: ghcr.io/your-organisation/orders-api:1.0.0
           ports: [{name: http, containerPort: 8080}]
           env:
-            - {name: PGHOST, value: orders-rw} # Siaga's Service: the primary city's leader
+            - {name: PGHOST, value: orders-pooler} # PgBouncer, which connects to Siaga's Service orders-rw
           readinessProbe:
             httpGet: {path: /healthz, port: http}
             periodSeconds: 5
@@ -61,7 +61,7 @@ spec:
           image: ghcr.io/your-organisation/orders-api:1.0.0
           ports: [{name: http, containerPort: 8080}]
           env:
-            - {name: PGHOST, value: orders-rw} # Siaga's Service: the primary city's leader
+            - {name: PGHOST, value: orders-pooler} # PgBouncer, which connects to Siaga's Service orders-rw
           readinessProbe:
             httpGet: {path: /healthz, port: http}
             periodSeconds: 5

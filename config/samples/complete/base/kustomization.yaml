@@ -1,9 +1,9 @@
 # What surrounds a city's Patroni cluster, and what Siaga is told; alike in all cities.
-# Replace the image of Patroni, the passwords (by your secret store), the addresses of the cities and the storage class with yours.
+# Replace the images, the passwords (by your secret store), the addresses of the cities and the storage class with yours.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: orders
-resources: [reporting, backup.yaml, api.yaml, siaga.yaml]
+resources: [reporting, pooler, backup.yaml, api.yaml, siaga.yaml]
 configMapGenerator:
   - name: patroni-reporting
     files: [30-reporting.yml]

@@ -39,6 +39,8 @@ spec:
     prometheus: {urls: ["http://prometheus.monitoring.svc:9090"]}
   backups: {maxAge: 26h, cronJob: orders-backup}
   reporting: {memberLabels: {database: reporting}}
+  poolers:
+    - {matchLabels: {app.kubernetes.io/name: pgbouncer}, credentialsSecret: orders-pooler-admin}
 ---
 apiVersion: siaga.dev/v1alpha1
 kind: CityCluster
@@ -68,6 +70,8 @@ spec:
     prometheus: {urls: ["http://prometheus.monitoring.svc:9090"]}
   backups: {maxAge: 26h, cronJob: orders-backup}
   reporting: {memberLabels: {database: reporting}}
+  poolers:
+    - {matchLabels: {app.kubernetes.io/name: pgbouncer}, credentialsSecret: orders-pooler-admin}
 ---
 apiVersion: siaga.dev/v1alpha1
 kind: CityCluster
@@ -97,6 +101,8 @@ spec:
     prometheus: {urls: ["http://prometheus.monitoring.svc:9090"]}
   backups: {maxAge: 26h, cronJob: orders-backup}
   reporting: {memberLabels: {database: reporting}}
+  poolers:
+    - {matchLabels: {app.kubernetes.io/name: pgbouncer}, credentialsSecret: orders-pooler-admin}
 ---
 apiVersion: siaga.dev/v1alpha1
 kind: ServiceSLO

@@ -187,7 +187,8 @@ public final class Replica {
                         new EpochTransactions(etcd, sessions, permits, guard),
                         new StandingBy(permits, guard, engine),
                         engine,
-                        moves),
+                        moves,
+                        (_, _) -> {}), // the simulated cities have no poolers
                 engine);
         loop = new FailoverLoop(
                 host::decide,

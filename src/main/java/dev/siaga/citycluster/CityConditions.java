@@ -34,6 +34,7 @@ record CityConditions(Map<String, Finding> findings, Optional<Duration> lag, Cit
     private static final String BACKUP = "BackupFresh";
     private static final String REPORTING = "ReportingAvailable";
     static final String SCALED = "ServicesScaled";
+    static final String POOLERS = "PoolersAvailable";
     private static final String COSTS = "CostsKnown";
 
     /** Their messages tell numbers that change all the time. */

@@ -10,7 +10,6 @@ import dev.siaga.placement.CityPlacement;
 import dev.siaga.placement.PlacementStatus;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Permit;
-import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Ways;
 import dev.siaga.rules.words.City;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -87,8 +86,8 @@ final class CityStatusFactory {
             ServiceStatuses services,
             Instant now) {
         CityConditions watched = CityConditions.of(city, b, estate);
-        Optional<Finding> scaled =
-                b.city().equals(estate.self()) ? estate.health().scaled() : Optional.empty();
+        Optional<EstateView.Health> own =
+                Optional.of(estate.health()).filter(_ -> b.city().equals(estate.self()));
         return new CityClusterStatus(
                 city.getMetadata().getGeneration(),
                 role(b),
@@ -109,7 +108,7 @@ final class CityStatusFactory {
                 services.services().isEmpty() ? null : services.services(),
                 ways(watched.found().ways()),
                 Stream.concat(
-                                conditionsOf(city, b, placed, services, scaled).stream(),
+                                conditionsOf(city, b, placed, services, own).stream(),
                                 watched.conditions(conditions(city)).stream())
                         .toList(),
                 CostStatus.of(watched.found().costs(), estate));
@@ -120,7 +119,7 @@ final class CityStatusFactory {
             Heartbeat b,
             CityPlacement.Report placed,
             ServiceStatuses services,
-            Optional<Finding> scaled) {
+            Optional<EstateView.Health> own) {
         Conditions conditions = conditions(city);
         List<Condition> all = new ArrayList<>();
         all.add(conditions.of("Reachable", true, "Heard", "the city's operator reports to the quorum"));
@@ -131,7 +130,11 @@ final class CityStatusFactory {
                 b.ineligibleReason().orElse("the city stops accepting writes when its permit expires")));
         all.addAll(PlacementStatus.conditions(conditions, b, placed));
         services.condition(conditions).ifPresent(all::add);
-        scaled.map(found -> CityConditions.condition(conditions, CityConditions.SCALED, found))
+        own.flatMap(EstateView.Health::scaled)
+                .map(found -> CityConditions.condition(conditions, CityConditions.SCALED, found))
+                .ifPresent(all::add);
+        own.flatMap(EstateView.Health::poolers)
+                .map(found -> CityConditions.condition(conditions, CityConditions.POOLERS, found))
                 .ifPresent(all::add);
         return all;
     }

@@ -58,6 +58,9 @@ final class SecretPurposes {
                 .ifPresent(this::notifications);
         List<CityCluster> cities = cluster.all(CityCluster.class);
         cities.forEach(city -> measured(city.getSpec()));
+        cities.stream()
+                .flatMap(city -> Stream.ofNullable(city.getSpec().poolers()).flatMap(List::stream))
+                .forEach(pooler -> use(pooler.credentialsSecret(), Purpose.POOLER));
         for (CityCluster city : cities) {
             Stream.ofNullable(city.getSpec().patroni())
                     .flatMap(patroni ->

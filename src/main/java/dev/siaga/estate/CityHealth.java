@@ -39,6 +39,7 @@ public final class CityHealth implements EstateView.Health {
     private volatile Map<String, String> sentTo = Map.of();
     private volatile Map<String, Double> loads = Map.of();
     private volatile Optional<Finding> scaled = Optional.empty();
+    private volatile Optional<Finding> poolers = Optional.empty();
     private volatile Optional<String> locked = Optional.empty();
     private volatile Optional<String> engineFault = Optional.empty();
     private volatile Optional<String> agentFault = Optional.empty();
@@ -143,6 +144,15 @@ public final class CityHealth implements EstateView.Health {
     @Override
     public Optional<Finding> scaled() {
         return scaled;
+    }
+
+    public void poolers(Optional<Finding> seen) {
+        poolers = seen;
+    }
+
+    @Override
+    public Optional<Finding> poolers() {
+        return poolers;
     }
 
     /** The latency of its users' requests. */

@@ -34,6 +34,9 @@ public interface EstateView {
         /** Whether the services have as many instances as their users need. Empty if nothing is named that scales them. */
         Optional<Finding> scaled();
 
+        /** Whether Siaga can pause the city's poolers. Empty if it names none. */
+        Optional<Finding> poolers();
+
         /** Empty if the estate has no witness, or if that isn't known. */
         Optional<Boolean> witnessAnswers();
     }

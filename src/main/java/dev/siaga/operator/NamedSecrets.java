@@ -38,7 +38,7 @@ public record NamedSecrets(KubernetesClient client, String namespace, Purpose pu
     }
 
     /** Of what was read of the Secret before. */
-    static String text(String name, Map<String, String> texts, String key) {
+    public static String text(String name, Map<String, String> texts, String key) {
         return exact(name, texts, key).strip();
     }
 

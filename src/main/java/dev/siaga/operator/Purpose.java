@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public enum Purpose {
     PATRONI,
+    POOLER,
     PROMETHEUS,
     NOTIFICATIONS;
 

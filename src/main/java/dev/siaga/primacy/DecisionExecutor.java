@@ -7,6 +7,7 @@ import dev.siaga.engine.Engines;
 import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.QuorumReading;
+import dev.siaga.pooler.SwitchoverPause;
 import dev.siaga.primacy.Outcome.Blocked;
 import dev.siaga.quorum.Moves;
 import dev.siaga.rules.failover.model.Divergence;
@@ -43,9 +44,12 @@ class DecisionExecutor {
     private final StandingBy standingBy;
     private final Engines engines;
     private final Moves moves;
+    private final SwitchoverPause poolers;
     private final LossReport loss;
 
-    DecisionExecutor(EpochTransactions primacy, StandingBy standingBy, Engines engines, Moves moves) {
+    DecisionExecutor(
+            EpochTransactions primacy, StandingBy standingBy, Engines engines, Moves moves, SwitchoverPause poolers) {
+        this.poolers = poolers;
         this.primacy = primacy;
         this.standingBy = standingBy;
         this.engines = engines;
@@ -252,6 +256,7 @@ class DecisionExecutor {
         if (!stays && estate.guard().fault().isEmpty()) {
             return DONE;
         }
+        poolers.begin(estate, known.get());
         Outcome outcome = standBehind(estate, d.upstream(), estate.local().slot());
         engines.of(estate).poll(estate); // while the primary still runs, so that it is known why it stops
         return outcome;

@@ -1,6 +1,5 @@
 package dev.siaga.quorum;
 
-import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.adapter.etcd.Compare;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.KeyValue;
@@ -15,6 +14,7 @@ import dev.siaga.estate.QuorumReading;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.LastPrimary;
 import dev.siaga.rules.failover.model.Member;
+import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Outage;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import jakarta.inject.Singleton;
@@ -102,7 +102,9 @@ public class Moves {
         QuorumReading reading = estate.reading();
         return reading.move(epoch).filter(PrimaryChange::adoption).isEmpty()
                 && polled instanceof Observation.Observed seen
-                && reading.epoch().filter(won -> seen.at().isBefore(won.since())).isPresent();
+                && reading.epoch()
+                        .filter(won -> seen.at().isBefore(won.since()))
+                        .isPresent();
     }
 
     /**

@@ -21,6 +21,7 @@ import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,10 +33,12 @@ import java.util.stream.Stream;
  */
 @Singleton
 public class TrafficSlices {
-    private static final int POSTGRESQL = 5432;
+    public static final int POSTGRESQL = 5432;
 
     private final EstateSlices slices;
     private final PerEstate<ReaderSlices> readers;
+    private final PerEstate<AtomicReference<WriterRoute>> routes =
+            new PerEstate<>(_ -> new AtomicReference<>(new WriterRoute.Unknown()));
     private final HostNames names;
     private final Engines engines;
 
@@ -56,7 +59,13 @@ public class TrafficSlices {
         }
         List<Address> next = next(estate, seen);
         if (!next.isEmpty()) {
-            slices.of(estate).lead(entrance(estate, Entrances.WRITERS), next);
+            boolean led = slices.of(estate).lead(entrance(estate, Entrances.WRITERS), next);
+            routed(
+                    estate,
+                    NextPrimary.elsewhere(seen)
+                            .or(() -> Optional.of(estate.self()))
+                            .filter(_ -> led),
+                    NextPrimary.here(seen));
             return Optional.empty();
         }
         boolean lost = Writers.refused(seen);
@@ -64,8 +73,30 @@ public class TrafficSlices {
         Optional<City> writing = lost ? Optional.empty() : writing(estate, own);
         List<Address> writer = writing.map(city -> writer(estate, own, city)).orElse(List.of());
         boolean led = leadWriters(estate, writer, lost);
+        if (lost) {
+            routes.of(estate).set(new WriterRoute.Closed());
+        } else {
+            routed(estate, writing.filter(_ -> led), own.running(Member.Role.PRIMARY));
+        }
         leadReaders(estate, seen, writer);
         return writing.filter(_ -> led);
+    }
+
+    public WriterRoute route(EstateView estate) {
+        return routes.of(estate).get();
+    }
+
+    private void routed(EstateView estate, Optional<City> to, Optional<Member.Running> own) {
+        routes.of(estate)
+                .set(to.<WriterRoute>map(city -> new WriterRoute.To(
+                                city,
+                                city.equals(estate.self())
+                                        ? own.map(Member::name)
+                                        : Optional.ofNullable(estate.reading()
+                                                        .beacons()
+                                                        .get(city))
+                                                .flatMap(Heartbeat::leader)))
+                        .orElseGet(WriterRoute.Unknown::new));
     }
 
     /** Whether they are led to this writer. */

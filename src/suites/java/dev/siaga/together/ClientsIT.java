@@ -13,6 +13,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.agent.LocalDatabaseIT",
             "dev.siaga.agent.ShutdownWatchIT",
             "dev.siaga.agent.PostgresLauncherIT",
+            "dev.siaga.pooler.PoolerPodIT",
             "dev.siaga.page.PictureIT",
             "dev.siaga.install.QuorumRolesIT"
         })

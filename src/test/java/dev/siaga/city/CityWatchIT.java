@@ -347,6 +347,7 @@ class CityWatchIT {
                             backups,
                             reporting,
                             spec.publicAddresses(),
+                            null,
                             null));
                     return city;
                 });

@@ -237,6 +237,7 @@ class CityStatusFactoryTest {
                 new CityBackups("26h", null, "backup", null),
                 new CityReporting(Map.of("purpose", "reports"), null),
                 null,
+                null,
                 null));
         return bandung;
     }

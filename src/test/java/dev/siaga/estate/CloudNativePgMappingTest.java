@@ -73,6 +73,7 @@ class CloudNativePgMappingTest {
                     null,
                     null,
                     null,
+                    null,
                     null));
         }
         return EstateMapping.map(policy, cities, GivenEstate.JAKARTA);

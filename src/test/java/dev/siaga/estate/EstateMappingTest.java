@@ -103,6 +103,7 @@ class EstateMappingTest {
                         null,
                         null,
                         null,
+                        null,
                         null));
 
         var mapped = (Mapped.Usable) EstateMapping.map(policy(), cities, JAKARTA);

@@ -100,6 +100,7 @@ public final class GivenEstate {
                 null,
                 null,
                 null,
+                null,
                 null));
         return cluster;
     }
@@ -175,6 +176,7 @@ public final class GivenEstate {
                         null,
                         null,
                         null,
+                        null,
                         null));
         return runtime(cities, OperatorClock.SYSTEM);
     }
@@ -191,6 +193,7 @@ public final class GivenEstate {
                 null,
                 List.of(api),
                 new CityClusterSpec.Gateway("10.0.0.20"),
+                null,
                 null,
                 null,
                 null,
@@ -220,6 +223,7 @@ public final class GivenEstate {
                 null,
                 spec.streaming(),
                 spec.nearest(),
+                null,
                 null,
                 null,
                 null,

@@ -104,6 +104,7 @@ class NameMappingTest {
                 s.backups(),
                 s.reporting(),
                 addresses,
+                null,
                 null));
         return city;
     }

@@ -46,7 +46,18 @@ public final class SynchronousEstate {
             var streaming = new CityClusterSpec.Streaming(addresses.formatted(i + 1), null, null, null, null);
             cities.get(i)
                     .setSpec(new CityClusterSpec(
-                            spec.patroni(), null, streaming, spec.nearest(), null, null, null, null, null, null, null));
+                            spec.patroni(),
+                            null,
+                            streaming,
+                            spec.nearest(),
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null));
         }
         FailoverPolicy policy =
                 GivenEstate.policy("3m", List.of("jakarta", "bandung", "surabaya"), "Synchronous", "Wait");

@@ -133,8 +133,8 @@ class TrafficMappingTest {
     private static CityCluster silent(City city) {
         CityCluster cluster = GivenEstate.city(city);
         CityClusterSpec s = cluster.getSpec();
-        cluster.setSpec(
-                new CityClusterSpec(s.patroni(), null, s.streaming(), null, null, null, null, null, null, null, null));
+        cluster.setSpec(new CityClusterSpec(
+                s.patroni(), null, s.streaming(), null, null, null, null, null, null, null, null, null));
         return cluster;
     }
 
@@ -151,6 +151,7 @@ class TrafficMappingTest {
                 s.backups(),
                 s.reporting(),
                 s.publicAddresses(),
+                null,
                 null);
     }
 

@@ -25,6 +25,7 @@ class PolicyIT {
             "gcr.io/etcd-development/etcd",
             "docker.io/library/busybox",
             "ghcr.io/your-organisation/patroni",
+            "ghcr.io/your-organisation/pgbouncer",
             "ghcr.io/your-organisation/orders-api");
 
     @TempDir

@@ -73,6 +73,6 @@ class LateActTest {
         };
         var parts = new PatroniParts();
         parts.resources = resources;
-        return new DecisionExecutor(null, new StandingBy(null, null, null), parts.engines(), null);
+        return new DecisionExecutor(null, new StandingBy(null, null, null), parts.engines(), null, null);
     }
 }

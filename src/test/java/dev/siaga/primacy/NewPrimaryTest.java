@@ -95,7 +95,7 @@ class NewPrimaryTest {
         var parts = new PatroniParts();
         parts.client = patroni;
         parts.members = members();
-        return new DecisionExecutor(null, null, parts.engines(), null);
+        return new DecisionExecutor(null, null, parts.engines(), null, null);
     }
 
     private PatroniMembers members() {

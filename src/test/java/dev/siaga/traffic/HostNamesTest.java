@@ -138,6 +138,7 @@ class HostNamesTest {
                 null,
                 null,
                 null,
+                null,
                 null);
         AddressWatch.trouble(city, names);
         answer();

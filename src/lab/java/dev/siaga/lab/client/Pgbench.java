@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** PostgreSQL's own load generator, on the database {@code orders}. */
 public record Pgbench(Path program) {
@@ -20,6 +21,16 @@ public record Pgbench(Path program) {
 
     /** Runs until this process is killed. pgbench ends when its connections break, so it is started again. */
     public void run(Route route, int transactionsPerSecond) throws IOException, InterruptedException {
+        run(route, transactionsPerSecond, "prepared", Pgbench::url);
+    }
+
+    /** The same as docs/applications.md says it for PgBouncer. Before its version 1.21 it keeps no prepared statements. */
+    public void runThroughPooler(Route route, int transactionsPerSecond) throws IOException, InterruptedException {
+        run(route, transactionsPerSecond, "extended", address -> "postgresql://app:app@" + address + "/orders");
+    }
+
+    private void run(Route route, int transactionsPerSecond, String protocol, UnaryOperator<String> url)
+            throws IOException, InterruptedException {
         while (true) {
             var address = route.address();
             if (address.isPresent()) {
@@ -30,11 +41,11 @@ public record Pgbench(Path program) {
                                 program.toString(),
                                 "--builtin=simple-update",
                                 "--no-vacuum",
-                                "--protocol=prepared",
+                                "--protocol=" + protocol,
                                 "--time=3600",
                                 "--client=" + CLIENTS,
                                 "--rate=" + transactionsPerSecond,
-                                url(address.get()))
+                                url.apply(address.get()))
                         .inheritIO()
                         .start()
                         .waitFor();

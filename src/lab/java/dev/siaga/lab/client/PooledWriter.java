@@ -15,8 +15,8 @@ import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * A {@link Writer} as an application has it: a few threads share a HikariCP pool. The settings are those of the fast
- * profile in docs/applications.md.
+ * A {@link Writer} as an application has it: a few threads share a HikariCP pool. The settings are those of
+ * docs/applications.md.
  */
 public final class PooledWriter {
     private static final int THREADS = 3;
@@ -33,8 +33,20 @@ public final class PooledWriter {
 
     /** Writes until the process is killed. */
     public void run(Route route) throws IOException {
+        var fast = new HikariConfig();
+        fast.setConnectionTimeout(2_000);
+        fast.setValidationTimeout(1_000);
+        run(route, fast, PARAMETERS);
+    }
+
+    /** The same through PgBouncer, with the default timeouts. */
+    public void runThroughPooler(Route route) throws IOException {
+        run(route, new HikariConfig(), "prepareThreshold=0");
+    }
+
+    private void run(Route route, HikariConfig config, String parameters) throws IOException {
         try (var log = AttemptLog.append(writer.journal());
-                var pool = pool(route);
+                var pool = pool(route, config, parameters);
                 var threads = Executors.newFixedThreadPool(THREADS)) {
             var period = THREADS * 1_000_000_000L / writer.rowsPerSecond();
             for (var thread = 0; thread < THREADS; thread++) {
@@ -49,20 +61,17 @@ public final class PooledWriter {
         }
     }
 
-    private static HikariDataSource pool(Route route) {
+    private static HikariDataSource pool(Route route, HikariConfig config, String parameters) {
         Logger.getLogger("org.postgresql").setLevel(Level.OFF);
-        var config = new HikariConfig();
         config.setDataSource(new PGSimpleDataSource() {
             @Override
             public Connection getConnection() throws SQLException {
                 var address = route.address().orElseThrow(() -> new SQLException("nobody is primary", "08001"));
                 return DriverManager.getConnection(
-                        "jdbc:postgresql://" + address + "/orders?" + PARAMETERS, "app", "app");
+                        "jdbc:postgresql://" + address + "/orders?" + parameters, "app", "app");
             }
         });
         config.setMaximumPoolSize(THREADS);
-        config.setConnectionTimeout(2_000);
-        config.setValidationTimeout(1_000);
         config.setInitializationFailTimeout(-1);
         return new HikariDataSource(config);
     }

@@ -213,7 +213,7 @@ public final class Judges implements AutoCloseable {
         probe().verify(databases.lab().everyCity().stream().map(City::name).toList(), BLIND_MILLIS_ALLOWED);
     }
 
-    private Process launch(City city, String name, Class<?> main, String... arguments) throws IOException {
+    Process launch(City city, String name, Class<?> main, String... arguments) throws IOException {
         // A session of its own: who measures must not wait behind whom it measures.
         var command = new ArrayList<>(List.of("setsid"));
         command.addAll(JavaProgram.withoutQuarkus(main.getName(), "48m"));

@@ -69,7 +69,12 @@ public record CityClusterSpec(
         CityPublicAddresses publicAddresses,
 
         @JsonPropertyDescription("How it is known what the city costs. Left out: nobody reckons it.")
-        CityCosts costs) {
+        CityCosts costs,
+
+        @Size(min = 1, max = 4)
+        @JsonPropertyDescription(
+                "The city's PgBouncers. Siaga pauses their databases whose host is the Service <policy>-rw during a switchover, and reconnects them when the primary changes. Left out: it does neither.")
+        List<CityPooler> poolers) {
 
     /** A host name or an IP address, and nothing beside it: one colon alone stands before a port. */
     static final String HOST = "'^([A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f.:]*)$'";

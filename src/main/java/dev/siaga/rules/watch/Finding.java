@@ -30,7 +30,7 @@ public record Finding(Reason reason, String message) {
     }
 
     /** What is bad counts before what is unknown, and that before what is good. */
-    Finding orWorse(Finding other) {
+    public Finding orWorse(Finding other) {
         return other.verdict().compareTo(verdict()) > 0 ? other : this;
     }
 }

@@ -1,0 +1,146 @@
+package dev.siaga.lab.estate;
+
+import dev.siaga.api.v1alpha1.CityCluster;
+import dev.siaga.lab.City;
+import dev.siaga.lab.Lab;
+import dev.siaga.lab.Template;
+import dev.siaga.lab.client.Attempt;
+import dev.siaga.lab.client.AttemptLog;
+import dev.siaga.lab.client.Journal;
+import dev.siaga.lab.client.Outcome;
+import dev.siaga.lab.client.Pgbench;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/** The sample's PgBouncer in every city, with pgbench and a JDBC pool that write through it. */
+final class PoolerClients {
+    private static final Template POOLER = Template.read("src/test/resources/lab/pooler/city.yaml");
+    private static final String NAMED = """
+            {"spec": {"poolers": [{"matchLabels": {"app.kubernetes.io/name": "pgbouncer"}, "credentialsSecret": "orders-pooler-admin"}]}}""";
+    private static final String NAME = "pooled";
+    private static final int ROWS_PER_SECOND = 10;
+    private static final Duration PATIENCE = Duration.ofSeconds(120);
+
+    private final RunningEstate running;
+    private final Lab lab;
+
+    /** The clients end with the estate's judges. */
+    PoolerClients(RunningEstate running) throws IOException {
+        this.running = running;
+        this.lab = running.lab();
+        for (City city : lab.everyCity()) {
+            lab.applyManifests(city.name(), POOLER.overlay(lab.overlayFolder(city, "pooler"), Map.of()));
+            new CityClusters(lab).change(city, NAMED);
+        }
+        Pgbench pgbench = PgbenchSetup.pgbench(running.estate());
+        pgbench.initialize(running.estate().awaitPrimary().address());
+        for (City city : lab.everyCity()) {
+            lab.kubectl(city.name())
+                    .run("-n", Estate.NAMESPACE, "rollout", "status", "deployment/orders-pooler", "--timeout=2m");
+            running.until("Siaga to reach the poolers of " + city, PATIENCE, () -> available(city));
+            start(city, pgbench);
+        }
+    }
+
+    private boolean available(City city) {
+        return lab
+                .city(city.name())
+                .client()
+                .resources(CityCluster.class)
+                .inNamespace(Estate.NAMESPACE)
+                .withName(city.name())
+                .get()
+                .getStatus()
+                .conditions()
+                .stream()
+                .anyMatch(condition -> condition.getType().equals("PoolersAvailable")
+                        && condition.getStatus().equals("True"));
+    }
+
+    private void start(City city, Pgbench pgbench) throws IOException {
+        Files.deleteIfExists(journalFile(city));
+        Files.deleteIfExists(output(city));
+        String address = lab.city(city.name())
+                .client()
+                .services()
+                .inNamespace(Estate.NAMESPACE)
+                .withName("orders-pooler")
+                .get()
+                .getSpec()
+                .getClusterIP();
+        running.judges()
+                .launch(
+                        city,
+                        NAME,
+                        PoolerLoadMain.class,
+                        city.name(),
+                        Integer.toString(city.number()),
+                        Integer.toString(ROWS_PER_SECOND),
+                        journalFile(city).toString(),
+                        pgbench.program().toString(),
+                        address + ":5432");
+        awaitWrites(List.of(city));
+    }
+
+    void awaitWrites(List<City> cities) {
+        var now = Instant.now();
+        cities.forEach(city -> running.until(
+                "writes through the pooler of " + city,
+                PATIENCE,
+                () -> journal(city).acceptedSince(now)));
+    }
+
+    /** Of the JDBC pool. */
+    Journal journal(City city) {
+        return new Journal(AttemptLog.read(journalFile(city), 0, AttemptLog.size(journalFile(city))));
+    }
+
+    /** What failed for a JDBC pool, and each error that pgbench has printed. */
+    List<String> errors() throws IOException {
+        var errors = new ArrayList<String>();
+        for (City city : lab.everyCity()) {
+            journal(city).attempts().stream()
+                    .filter(attempt -> attempt.outcome() != Outcome.ACCEPTED)
+                    .map(attempt -> city + " at " + attempt.answeredAt() + ": " + attempt.detail())
+                    .forEach(errors::add);
+            Files.readAllLines(output(city)).stream()
+                    .filter(line -> line.startsWith("pgbench: error"))
+                    .map(line -> city + ": " + line)
+                    .forEach(errors::add);
+        }
+        return errors;
+    }
+
+    /** Acknowledged rows of the JDBC pools that the primary doesn't have. */
+    List<Attempt> lost() throws SQLException {
+        var journals = lab.everyCity().stream().map(this::journal).toList();
+        var present = running.estate().rows();
+        return journals.stream()
+                .flatMap(journal -> journal.lost(present).stream())
+                .toList();
+    }
+
+    /** The longest time without a commit that a city's JDBC pool has had since. */
+    Duration longestPause(Instant since) {
+        return lab.everyCity().stream()
+                .map(city -> journal(city).since(since).longestOutage())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private Path journalFile(City city) {
+        return lab.runFolder().resolve(NAME).resolve(city.name() + ".jsonl");
+    }
+
+    private Path output(City city) {
+        return lab.logs().resolve("%s-%s.log".formatted(city.name(), NAME));
+    }
+}

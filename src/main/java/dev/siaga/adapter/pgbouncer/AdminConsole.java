@@ -1,0 +1,148 @@
+package dev.siaga.adapter.pgbouncer;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgConnection;
+import io.vertx.pgclient.PgException;
+import io.vertx.pgclient.SslMode;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.RowSet;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
+
+/** The admin console of one PgBouncer. Each command has a connection of its own, because {@code PAUSE} blocks one. */
+public final class AdminConsole {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** Closes the connection of a command that nobody waits for any more. */
+    private static final int IDLE_SECONDS = 5;
+
+    public record Login(String user, String password) {
+        @Override
+        public String toString() {
+            return user;
+        }
+    }
+
+    /** @param host empty for a database on a Unix socket, such as the console itself */
+    public record Database(String name, String host, boolean paused) {}
+
+    private final Vertx vertx;
+    private final PgConnectOptions options;
+
+    public AdminConsole(Vertx vertx, InetSocketAddress address, Login login) {
+        this.vertx = vertx;
+        this.options = new PgConnectOptions()
+                .setHost(address.getAddress().getHostAddress())
+                .setPort(address.getPort())
+                .setDatabase("pgbouncer")
+                .setUser(login.user())
+                .setPassword(login.password())
+                // PgBouncer refuses the client's default parameters.
+                .setProperties(Map.of("application_name", "siaga"))
+                // No certificate names a Pod's address. The API server has said whose address it is.
+                .setSslMode(SslMode.PREFER)
+                .setTrustAll(true)
+                .setConnectTimeout(Math.toIntExact(TIMEOUT.toMillis()))
+                .setIdleTimeout(IDLE_SECONDS);
+    }
+
+    /** A database that only the entry {@code *} names is listed once a client has used it. */
+    public List<Database> databases() throws IOException {
+        return rows("SHOW DATABASES").stream()
+                .map(row -> new Database(
+                        row.getString("name"),
+                        Objects.toString(row.getString("host"), ""),
+                        row.getInteger("paused") != 0))
+                .toList();
+    }
+
+    /** Answers whether their transactions have ended in time. New ones wait for {@link #resume} in either case. */
+    public boolean pause(Collection<String> databases, Duration transactions) throws IOException {
+        try {
+            await(sendForEach("PAUSE", databases), transactions);
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        }
+    }
+
+    public void resume(Collection<String> databases) throws IOException {
+        answer(sendForEach("RESUME", databases));
+    }
+
+    /** Closes each connection to PostgreSQL as soon as no client uses it. */
+    public void reconnect(Collection<String> databases) throws IOException {
+        answer(sendForEach("RECONNECT", databases));
+    }
+
+    /** The databases with a connection that {@link #reconnect} hasn't closed yet. */
+    public Set<String> stillConnected() throws IOException {
+        return rows("SHOW SERVERS").stream()
+                .filter(row -> row.getInteger("close_needed") != 0)
+                .map(row -> row.getString("database"))
+                .collect(Collectors.toSet());
+    }
+
+    /** Closes all their connections, also those of clients, and leaves them paused. */
+    public void kill(Collection<String> databases) throws IOException {
+        answer(sendForEach("KILL", databases));
+    }
+
+    private List<Row> rows(String command) throws IOException {
+        return StreamSupport.stream(answer(send(command)).spliterator(), false).toList();
+    }
+
+    private Future<?> sendForEach(String command, Collection<String> databases) {
+        return Future.join(databases.stream()
+                .map(name -> send("%s \"%s\"".formatted(command, name.replace("\"", "\"\""))))
+                .toList());
+    }
+
+    private Future<RowSet<Row>> send(String command) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        return PgConnection.connect(vertx, options).compose(connection -> {
+            // After a slow login, a PAUSE could arrive later than the RESUME that was to end it.
+            Future<RowSet<Row>> answer =
+                    System.nanoTime() - end < 0 ? connection.query(command).execute() : Future.failedFuture("too late");
+            return answer.onComplete(_ -> connection.close());
+        });
+    }
+
+    private static <T> T answer(Future<T> sent) throws IOException {
+        try {
+            return await(sent, TIMEOUT);
+        } catch (TimeoutException e) {
+            throw new IOException("it doesn't answer in time", e);
+        }
+    }
+
+    private static <T> T await(Future<T> sent, Duration timeout) throws IOException, TimeoutException {
+        try {
+            return sent.toCompletionStage().toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException(
+                    e.getCause() instanceof PgException refusal
+                            ? "it says \"%s\": check credentialsSecret, and PgBouncer's admin_users and auth_file"
+                                    .formatted(refusal.getErrorMessage())
+                            : "no PgBouncer answers at that port",
+                    e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the operator is stopping");
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The client of PgBouncer's admin console. */
+package dev.siaga.adapter.pgbouncer;

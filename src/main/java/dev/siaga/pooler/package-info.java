@@ -1,0 +1,2 @@
+/** Pauses the city's PgBouncers during a switchover, and reconnects them when the primary changes. */
+package dev.siaga.pooler;

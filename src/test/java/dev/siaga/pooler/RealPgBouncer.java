@@ -1,0 +1,111 @@
+package dev.siaga.pooler;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.siaga.lab.Command;
+import dev.siaga.lab.Tools;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A real PgBouncer before a real PostgreSQL. Its own hosts file lets the names of Siaga's Services lead there. */
+final class RealPgBouncer implements AutoCloseable {
+    static final Duration SOON = Duration.ofSeconds(30);
+    static final InetSocketAddress ADDRESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 6441);
+
+    private static final List<String> AS_POSTGRES =
+            List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups");
+
+    private final Path folder;
+    private final Process postgres;
+    private final Process pgbouncer;
+
+    RealPgBouncer(Path folder) throws IOException {
+        this.folder = folder;
+        Files.writeString(folder.resolve("hosts"), "127.0.0.1 orders-rw orders-rw.shop.svc orders-ro\n");
+        Files.writeString(folder.resolve("users"), "\"postgres\" \"app\"\n\"siaga\" \"admin\"\n");
+        Files.writeString(folder.resolve("pgbouncer.ini"), """
+                [databases]
+                orders = host=orders-rw port=5442 dbname=postgres
+                * = host=orders-rw.shop.svc port=5442 dbname=postgres
+                reports = host=orders-ro port=5442 dbname=postgres
+                [pgbouncer]
+                listen_addr = 127.0.0.1
+                listen_port = 6441
+                unix_socket_dir =
+                auth_type = scram-sha-256
+                auth_file = users
+                admin_users = siaga
+                pool_mode = transaction
+                ignore_startup_parameters = extra_float_digits
+                """);
+        Command.run(List.of("chown", "-R", "postgres", folder.toString()));
+        Path programs = Tools.installed().postgres();
+        start(List.of(), programs.resolve("initdb").toString(), "-D", "data", "--auth=trust", "--no-sync")
+                .onExit()
+                .join();
+        postgres = start(
+                List.of(),
+                programs.resolve("postgres").toString(),
+                "-D",
+                "data",
+                "-p",
+                "5442",
+                "-k",
+                "",
+                "-h",
+                "127.0.0.1");
+        await().atMost(SOON)
+                .until(() -> Command.attempt(List.of(
+                                        programs.resolve("pg_isready").toString(), "-h", "127.0.0.1", "-p", "5442"))
+                                .exitCode()
+                        == 0);
+        pgbouncer = start(
+                List.of("unshare", "--mount", "sh", "-c", "mount --bind hosts /etc/hosts && exec \"$@\"", "sh"),
+                "/usr/sbin/pgbouncer",
+                "pgbouncer.ini");
+        await().atMost(SOON)
+                .failFast(() -> assertTrue(pgbouncer.isAlive(), Files.readString(folder.resolve("log"))))
+                .ignoreExceptions()
+                .untilAsserted(() -> connect("orders").close());
+    }
+
+    private Process start(List<String> before, String... command) throws IOException {
+        return new ProcessBuilder(Stream.of(before, AS_POSTGRES, List.of(command))
+                        .flatMap(List::stream)
+                        .toList())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+                .start();
+    }
+
+    Connection connect(String database) throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:6441/%s?user=postgres&password=app&prepareThreshold=0"
+                        .formatted(URLEncoder.encode(database, StandardCharsets.UTF_8)));
+    }
+
+    void signal(String name) {
+        Command.run(List.of("kill", "-" + name, Long.toString(pgbouncer.pid())));
+    }
+
+    @Override
+    public void close() {
+        pgbouncer.destroyForcibly().onExit().join();
+        postgres.descendants().forEach(ProcessHandle::destroyForcibly);
+        postgres.destroyForcibly().onExit().join();
+    }
+}
