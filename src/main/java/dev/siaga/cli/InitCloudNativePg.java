@@ -29,7 +29,7 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
 
     private static final String STANDARD_LEASE = "lease: {duration: 10s, renewEvery: 2s, margin: 2s}";
 
-    String manifests(Optional<String> witness, InitProfile profile, List<String> notes) {
+    String manifests(Optional<String> witness, InitProfile profile, InitPoolers poolers, List<String> notes) {
         String namespace = found.values().iterator().next().namespace();
         if (found.values().stream().anyMatch(one -> one.state().name().equals(estate))) {
             throw new Problem(
@@ -55,25 +55,27 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                 subjects:
                   - {kind: ServiceAccount, name: siaga, namespace: %s}
                 """.formatted(
-                Stream.concat(Stream.of(profile.choice()), notes.stream())
-                        .map(note -> "# " + Words.printable(note) + "\n")
-                        .collect(Collectors.joining()),
-                InitManifests.policy(
-                        estate,
-                        namespace,
-                        cities,
-                        InitManifests.primary(
+                        Stream.concat(Stream.of(profile.choice()), notes.stream())
+                                .map(note -> "# " + Words.printable(note) + "\n")
+                                .collect(Collectors.joining()),
+                        InitManifests.policy(
+                                estate,
+                                namespace,
                                 cities,
-                                found.keySet(),
-                                city -> !found.get(city).state().replica()),
-                        profile.isFast() ? FAST_LEASE : STANDARD_LEASE,
-                        "cloudNativePG: {retryTimeout: %ds} # the same as the agents' --retry-timeout"
-                                .formatted(CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT.toSeconds())),
-                witness.map(InitManifests::witness).orElse(""),
-                cities.stream().map(city -> cityCluster(city, namespace)).collect(Collectors.joining()),
-                InitManifests.rights(namespace, operators),
-                namespace,
-                operators);
+                                InitManifests.primary(
+                                        cities,
+                                        found.keySet(),
+                                        city -> !found.get(city).state().replica()),
+                                profile.isFast() ? FAST_LEASE : STANDARD_LEASE,
+                                "cloudNativePG: {retryTimeout: %ds} # the same as the agents' --retry-timeout"
+                                        .formatted(CloudNativePgTraits.DEFAULT_RETRY_TIMEOUT.toSeconds())),
+                        witness.map(InitManifests::witness).orElse(""),
+                        cities.stream()
+                                .map(city -> cityCluster(city, namespace) + poolers.section(city))
+                                .collect(Collectors.joining()),
+                        InitManifests.rights(namespace, operators) + poolers.grant(namespace, operators),
+                        namespace,
+                        operators);
     }
 
     private String cityCluster(String city, String namespace) {

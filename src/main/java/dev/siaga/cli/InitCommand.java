@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -102,6 +103,8 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
                 InitProfile.chosen(search(contexts, cluster -> InitProfile.Surroundings.of(cluster, operators))
                         .byCity()));
         if (patroni.any().isPresent()) {
+            Search<List<FoundPooler>> poolers = poolers(
+                    contexts, patroni.byCity().keySet(), patroni.any().get().namespace());
             write(InitManifests.of(
                     estate,
                     names,
@@ -109,7 +112,9 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
                     timeouts.get(),
                     patroni.any().get(),
                     patroni.byCity(),
-                    patroni.notes(),
+                    new InitPoolers(estate, poolers.byCity()),
+                    Stream.concat(patroni.notes().stream(), poolers.notes().stream())
+                            .toList(),
                     operators));
             return 0;
         }
@@ -131,8 +136,27 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
             throw new Problem("--agent-image is only for Patroni: with CloudNativePG, upgrade the operators first");
         }
         var init = new InitCloudNativePg(estate, names, found.byCity(), operators);
-        write(patchFor.map(init::patch).orElseGet(() -> init.manifests(witness, timeouts.get(), found.notes())));
+        if (patchFor.isPresent()) {
+            write(init.patch(patchFor.get()));
+            return 0;
+        }
+        Search<List<FoundPooler>> poolers = poolers(
+                contexts, found.byCity().keySet(), found.any().orElseThrow().namespace());
+        write(init.manifests(
+                witness,
+                timeouts.get(),
+                new InitPoolers(estate, poolers.byCity()),
+                Stream.concat(found.notes().stream(), poolers.notes().stream()).toList()));
         return 0;
+    }
+
+    /** A city whose database wasn't found has its note already. */
+    private Search<List<FoundPooler>> poolers(Map<String, String> contexts, Set<String> seen, String namespace) {
+        Map<String, String> asked = new LinkedHashMap<>(contexts);
+        asked.keySet().retainAll(seen);
+        return asked.isEmpty()
+                ? new Search<>(Map.of(), Optional.empty(), List.of())
+                : search(asked, cluster -> FoundPooler.in(cluster.in(namespace)));
     }
 
     private String patchOfPatroni(Map<String, String> contexts, String city, List<String> ofCloudNativePg) {

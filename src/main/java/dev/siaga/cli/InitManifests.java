@@ -3,6 +3,7 @@ package dev.siaga.cli;
 import dev.siaga.adapter.patroni.PatroniFence;
 import dev.siaga.cli.doctor.FastProfile;
 import dev.siaga.operator.EstateRights;
+import dev.siaga.operator.Purpose;
 import dev.siaga.rules.failover.model.Timing;
 import java.time.Duration;
 import java.util.Collection;
@@ -32,6 +33,7 @@ final class InitManifests {
             InitProfile profile,
             FoundPatroni any,
             Map<String, FoundPatroni> found,
+            InitPoolers poolers,
             List<String> notes,
             String operators) {
         List<FoundPatroni> seen = Stream.concat(Stream.of(any), found.values().stream())
@@ -58,10 +60,12 @@ final class InitManifests {
                                         timing)
                                 + witness.map(InitManifests::witness).orElse(""),
                         cities.stream()
-                                .map(city -> cluster(city, cities, timing, any, Optional.ofNullable(found.get(city))))
+                                .map(city -> cluster(city, cities, timing, any, Optional.ofNullable(found.get(city)))
+                                        + poolers.section(city))
                                 .collect(Collectors.joining()),
                         rights(any.namespace(), operators)
                                 + grant(any.namespace(), seen, operators)
+                                + poolers.grant(any.namespace(), operators)
                                 + ShippedGuards.manifest(any.namespace()));
     }
 
@@ -97,28 +101,37 @@ final class InitManifests {
 
     /** Each city has its own Secret, and the manifests are the same everywhere: all names are granted. */
     private static String grant(String namespace, Collection<FoundPatroni> found, String operators) {
-        String secrets = found.stream()
+        List<String> secrets = found.stream()
                 .flatMap(patroni ->
                         Stream.concat(patroni.credentialsSecret().stream(), InitOwners.authority(patroni).stream()))
                 .distinct()
-                .collect(Collectors.joining(", "));
-        return secrets.isEmpty() ? "" : """
+                .toList();
+        return secrets.isEmpty() ? "" : grant(namespace, Purpose.PATRONI, secrets, operators);
+    }
+
+    static String grant(String namespace, Purpose purpose, List<String> secrets, String operators) {
+        return """
                 ---
-                # In every city, so that nothing but Patroni's client reads it:
-                # kubectl -n %1$s label --overwrite secret %4$s siaga.dev/for=patroni
+                # In every city, so that Siaga reads it for no other purpose:
+                # %4$s
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: Role
-                metadata: {name: siaga-patroni, namespace: %1$s}
+                metadata: {name: siaga-%5$s, namespace: %1$s}
                 rules: # the operator reads no Secret that isn't granted to it by name
                   - {apiGroups: [""], resources: [secrets], resourceNames: [%2$s], verbs: [get]}
                 ---
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: RoleBinding
-                metadata: {name: siaga-patroni, namespace: %1$s}
-                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: siaga-patroni}
+                metadata: {name: siaga-%5$s, namespace: %1$s}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: siaga-%5$s}
                 subjects:
                   - {kind: ServiceAccount, name: siaga, namespace: %3$s}
-                """.formatted(namespace, secrets, operators, secrets.replace(",", ""));
+                """.formatted(
+                        namespace,
+                        String.join(", ", secrets),
+                        operators,
+                        Purpose.command(namespace, String.join(" ", secrets), purpose.word()),
+                        purpose.word());
     }
 
     private static String policy(

@@ -24,8 +24,12 @@ class InitCloudNativePgTest {
 
     @Test
     void the_manifests_name_each_cluster_and_prefer_the_city_that_is_primary() {
-        String manifests =
-                init("orders", found()).manifests(Optional.empty(), InitProfile.named("standard"), List.of());
+        String manifests = init("orders", found())
+                .manifests(
+                        Optional.empty(),
+                        InitProfile.named("standard"),
+                        new InitPoolers("orders", Map.of()),
+                        List.of());
 
         assertTrue(manifests.contains("preferredPrimary: bandung"), manifests);
         assertTrue(manifests.contains("cluster: db-surabaya"), manifests);
@@ -36,7 +40,9 @@ class InitCloudNativePgTest {
     @ParameterizedTest
     @CsvSource({"fast, 8s", "standard, 10s"})
     void the_profile_sets_the_lease(String profile, String lease) {
-        String manifests = init("orders", found()).manifests(Optional.empty(), InitProfile.named(profile), List.of());
+        String manifests = init("orders", found())
+                .manifests(
+                        Optional.empty(), InitProfile.named(profile), new InitPoolers("orders", Map.of()), List.of());
 
         assertTrue(manifests.contains("# Profile: %s.".formatted(profile)), manifests);
         assertTrue(manifests.contains("lease: {duration: %s,".formatted(lease)), manifests);
@@ -75,7 +81,11 @@ class InitCloudNativePgTest {
         assertTrue(assertThrows(
                         Problem.class,
                         () -> init("db-jakarta", found)
-                                .manifests(Optional.empty(), InitProfile.named("standard"), List.of()))
+                                .manifests(
+                                        Optional.empty(),
+                                        InitProfile.named("standard"),
+                                        new InitPoolers("orders", Map.of()),
+                                        List.of()))
                 .getMessage()
                 .contains("give the estate another name"));
 

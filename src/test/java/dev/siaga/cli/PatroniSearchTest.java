@@ -223,6 +223,7 @@ class PatroniSearchTest {
                 InitProfile.named("standard"),
                 found,
                 Map.of("jakarta", found),
+                new InitPoolers("shop", Map.of()),
                 List.of(),
                 "siaga-system");
 

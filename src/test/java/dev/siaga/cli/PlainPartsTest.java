@@ -187,6 +187,7 @@ class PlainPartsTest {
                 InitProfile.named("standard"),
                 seen,
                 Map.of("bandung", seen),
+                new InitPoolers("orders", Map.of()),
                 List.of("jakarta: not asked"),
                 "operators");
 
@@ -235,6 +236,7 @@ class PlainPartsTest {
                 InitProfile.named("fast"),
                 slow,
                 Map.of("jakarta", slow),
+                new InitPoolers("orders", Map.of()),
                 List.of(),
                 "siaga-system");
     }
@@ -250,6 +252,7 @@ class PlainPartsTest {
                 InitProfile.named("standard"),
                 open,
                 Map.of("bandung", open),
+                new InitPoolers("orders", Map.of()),
                 List.of(),
                 "siaga-system");
 
@@ -267,6 +270,7 @@ class PlainPartsTest {
                 InitProfile.named("standard"),
                 zalando,
                 Map.of("jakarta", zalando),
+                new InitPoolers("orders", Map.of()),
                 List.of(),
                 "siaga-system");
 
@@ -288,6 +292,7 @@ class PlainPartsTest {
                 InitProfile.named("standard"),
                 percona,
                 Map.of("jakarta", percona),
+                new InitPoolers("orders", Map.of()),
                 List.of(),
                 "siaga-system");
 
