@@ -53,6 +53,7 @@ final class CityPoolers {
     private volatile Instant drainedFor = Instant.EPOCH;
 
     private volatile Optional<Instant> pausedSince = Optional.empty();
+    private boolean hadThePrimary;
 
     CityPoolers(
             EstateState estate, PoolerPods finder, PauseSignals signals, TrafficSlices traffic, PostgresProbe probe) {
@@ -106,6 +107,7 @@ final class CityPoolers {
         City holder = estate.reading().epoch().map(EpochRecord::city).orElse(estate.self());
         if (!pausedFor.equals(move.at()) && signals.sentBy(estate, holder, move)) {
             pausedFor = move.at();
+            hadThePrimary = holder.equals(estate.self());
             pausedSince = pausedSince.or(() -> Optional.of(now));
             pods.values().forEach(PoolerPod::pause);
         }
@@ -119,7 +121,7 @@ final class CityPoolers {
 
     private void resume(WriterRoute route, Instant now) {
         pods.values().forEach(PoolerPod::resume);
-        reconnects.resumed(route, now);
+        reconnects.resumed(route, hadThePrimary, now);
         LOG.infof(
                 "estate=%s resuming the poolers after %d ms",
                 estate.key(), Duration.between(pausedSince.orElseThrow(), now).toMillis());

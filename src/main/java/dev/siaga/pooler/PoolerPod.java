@@ -43,6 +43,9 @@ final class PoolerPod {
 
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
+    /** Dropped after a failure, so that a changed Secret is read. */
+    private volatile Optional<AdminConsole> kept = Optional.empty();
+
     /** True at first: another replica may have paused it. */
     private volatile boolean mayBePaused = true;
 
@@ -96,7 +99,6 @@ final class PoolerPod {
         });
     }
 
-    /** No client notices it. */
     void reconnect() {
         submit((console, databases) -> console.reconnect(names(databases)));
     }
@@ -124,11 +126,13 @@ final class PoolerPod {
 
     private Finding run(Command command) {
         try {
-            AdminConsole console = connector.console();
+            AdminConsole console = kept.isPresent() ? kept.get() : connector.console();
+            kept = Optional.empty();
             List<AdminConsole.Database> all = console.databases();
             List<AdminConsole.Database> writing =
                     all.stream().filter(this::leadsToPrimary).toList();
             command.run(console, writing);
+            kept = Optional.of(console);
             return writing.isEmpty()
                             && all.stream()
                                     .anyMatch(database -> !database.host().isEmpty())

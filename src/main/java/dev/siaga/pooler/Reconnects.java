@@ -1,5 +1,6 @@
 package dev.siaga.pooler;
 
+import java.util.Optional;
 import dev.siaga.traffic.WriterRoute;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,9 @@ final class Reconnects {
     private final Deque<Instant> due = new ArrayDeque<>();
 
     Step next(WriterRoute route, Instant now) {
+        if (route instanceof WriterRoute.To to && known.equals(new WriterRoute.To(to.city(), Optional.empty()))) {
+            known = route; // the new primary of a switchover is named only now
+        }
         if (isNews(route)) {
             WriterRoute before = known;
             known = route;
@@ -33,10 +37,16 @@ final class Reconnects {
         return due.removeIf(time -> !time.isAfter(now)) ? Step.RECONNECT : Step.NONE;
     }
 
-    /** The pause has closed all connections, so there is nothing to drop. */
-    void resumed(WriterRoute route, Instant now) {
-        known = new WriterRoute.Unknown();
-        next(route, now);
+    /**
+     * The pause has closed all connections, and a {@code RECONNECT} can make a transaction fail. It is needed only where
+     * the old primary is: a Node that follows the Service late leads there, and that member now accepts read-only sessions.
+     */
+    void resumed(WriterRoute route, boolean hadThePrimary, Instant now) {
+        known = route instanceof WriterRoute.To ? route : new WriterRoute.Unknown();
+        due.clear();
+        if (hadThePrimary) {
+            due.add(now.plus(REPEATS.getLast()));
+        }
     }
 
     /** A primary that can't be polled may work well. Its clients must keep their connections. */

@@ -56,12 +56,26 @@ class ReconnectsTest {
     }
 
     @Test
-    void nothing_is_dropped_after_a_pause_even_if_the_new_primary_is_named_late() {
+    void after_a_pause_no_connection_is_closed_even_if_the_new_primary_is_named_late() {
         settleAt(JAKARTA);
 
-        reconnects.resumed(new WriterRoute.To(new City("bandung"), Optional.empty()), Instant.ofEpochSecond(100));
+        reconnects.resumed(new WriterRoute.To(new City("bandung"), Optional.empty()), false, Instant.ofEpochSecond(100));
 
-        assertEquals(Step.RECONNECT, at(100, BANDUNG));
+        assertEquals(List.of(), secondsOfSteps());
+        assertEquals(Step.DROP, at(200, to("bandung", "db-1")));
+    }
+
+    @Test
+    void after_a_pause_the_old_primary_city_reconnects_once() {
+        settleAt(JAKARTA);
+
+        reconnects.resumed(BANDUNG, true, Instant.ofEpochSecond(100));
+
+        assertEquals(List.of(110), secondsOfSteps());
+    }
+
+    private List<Integer> secondsOfSteps() {
+        return IntStream.range(100, 200).filter(second -> at(second, BANDUNG) != Step.NONE).boxed().toList();
     }
 
     private void settleAt(WriterRoute route) {

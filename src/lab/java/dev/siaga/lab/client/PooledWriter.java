@@ -27,6 +27,8 @@ public final class PooledWriter {
     private final AtomicLong lastId;
 
     public PooledWriter(Writer writer) {
+        // Call this before other threads start: two that initialise the logging at once can deadlock.
+        Logger.getLogger("org.postgresql").setLevel(Level.OFF);
         this.writer = writer;
         this.lastId = new AtomicLong(writer.firstId());
     }
@@ -62,7 +64,6 @@ public final class PooledWriter {
     }
 
     private static HikariDataSource pool(Route route, HikariConfig config, String parameters) {
-        Logger.getLogger("org.postgresql").setLevel(Level.OFF);
         config.setDataSource(new PGSimpleDataSource() {
             @Override
             public Connection getConnection() throws SQLException {

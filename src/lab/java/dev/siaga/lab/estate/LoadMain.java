@@ -24,10 +24,11 @@ public final class LoadMain {
         Route route = where.size() == 1
                 ? () -> Optional.of(where.getFirst())
                 : new PrimaryRoute(where.stream().map(Path::of).toList());
+        var pool = new PooledWriter(Writer.of(args));
         Thread.ofPlatform().start(new FutureTask<Void>(() -> {
             new Pgbench(Path.of(args[4])).run(route, Integer.parseInt(args[5]));
             return null;
         }));
-        new PooledWriter(Writer.of(args)).run(route);
+        pool.run(route);
     }
 }

@@ -15,11 +15,12 @@ public final class PoolerLoadMain {
     /** Runs until killed. */
     public static void main(String[] args) throws Exception {
         var writer = Writer.of(args);
+        var pool = new PooledWriter(writer);
         Route route = () -> Optional.of(args[5]);
         Thread.ofPlatform().start(new FutureTask<Void>(() -> {
             new Pgbench(Path.of(args[4])).runThroughPooler(route, writer.rowsPerSecond());
             return null;
         }));
-        new PooledWriter(writer).runThroughPooler(route);
+        pool.runThroughPooler(route);
     }
 }

@@ -1,5 +1,8 @@
 package dev.siaga.adapter.pgbouncer;
 
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.Optional;
+import java.util.Deque;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
@@ -23,12 +26,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** The admin console of one PgBouncer. Each command has a connection of its own, because {@code PAUSE} blocks one. */
+/**
+ * The admin console of one PgBouncer. It keeps its connections, because a login with SCRAM takes long on a busy machine.
+ * No two commands share one at a time, because {@code PAUSE} blocks it.
+ */
 public final class AdminConsole {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** Closes the connection of a command that nobody waits for any more. */
-    private static final int IDLE_SECONDS = 5;
+    /** Longer than two polls. It also closes the connection of a command that nobody waits for any more. */
+    private static final int IDLE_SECONDS = 40;
 
     public record Login(String user, String password) {
         @Override
@@ -42,6 +48,7 @@ public final class AdminConsole {
 
     private final Vertx vertx;
     private final PgConnectOptions options;
+    private final Deque<PgConnection> idle = new ConcurrentLinkedDeque<>();
 
     public AdminConsole(Vertx vertx, InetSocketAddress address, Login login) {
         this.vertx = vertx;
@@ -84,7 +91,10 @@ public final class AdminConsole {
         answer(sendForEach("RESUME", databases));
     }
 
-    /** Closes each connection to PostgreSQL as soon as no client uses it. */
+    /**
+     * Closes each connection to PostgreSQL as soon as no client uses it. PgBouncer counts a login that this interrupts
+     * as failed, and then refuses new transactions until the next login has succeeded.
+     */
     public void reconnect(Collection<String> databases) throws IOException {
         answer(sendForEach("RECONNECT", databases));
     }
@@ -114,12 +124,25 @@ public final class AdminConsole {
 
     private Future<RowSet<Row>> send(String command) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        return PgConnection.connect(vertx, options).compose(connection -> {
+        return connection().compose(connection -> {
             // After a slow login, a PAUSE could arrive later than the RESUME that was to end it.
             Future<RowSet<Row>> answer =
                     System.nanoTime() - end < 0 ? connection.query(command).execute() : Future.failedFuture("too late");
-            return answer.onComplete(_ -> connection.close());
+            return answer.andThen(sent -> {
+                if (sent.succeeded()) {
+                    idle.push(connection);
+                } else {
+                    connection.close();
+                }
+            });
         });
+    }
+
+    private Future<PgConnection> connection() {
+        return Optional.ofNullable(idle.poll())
+                .map(Future::succeededFuture)
+                .orElseGet(() -> PgConnection.connect(vertx, options)
+                        .map(opened -> opened.closeHandler(_ -> idle.remove(opened))));
     }
 
     private static <T> T answer(Future<T> sent) throws IOException {
