@@ -1,12 +1,12 @@
 package dev.siaga.pooler;
 
-import java.util.Optional;
 import dev.siaga.traffic.WriterRoute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides from the changes of {@code <policy>-rw} when the poolers must give up their connections. */
 final class Reconnects {

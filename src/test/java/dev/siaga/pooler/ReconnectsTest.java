@@ -59,7 +59,8 @@ class ReconnectsTest {
     void after_a_pause_no_connection_is_closed_even_if_the_new_primary_is_named_late() {
         settleAt(JAKARTA);
 
-        reconnects.resumed(new WriterRoute.To(new City("bandung"), Optional.empty()), false, Instant.ofEpochSecond(100));
+        reconnects.resumed(
+                new WriterRoute.To(new City("bandung"), Optional.empty()), false, Instant.ofEpochSecond(100));
 
         assertEquals(List.of(), secondsOfSteps());
         assertEquals(Step.DROP, at(200, to("bandung", "db-1")));
@@ -75,7 +76,10 @@ class ReconnectsTest {
     }
 
     private List<Integer> secondsOfSteps() {
-        return IntStream.range(100, 200).filter(second -> at(second, BANDUNG) != Step.NONE).boxed().toList();
+        return IntStream.range(100, 200)
+                .filter(second -> at(second, BANDUNG) != Step.NONE)
+                .boxed()
+                .toList();
     }
 
     private void settleAt(WriterRoute route) {
