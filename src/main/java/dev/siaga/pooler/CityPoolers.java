@@ -32,7 +32,7 @@ final class CityPoolers {
 
     private static final Duration POLL_EVERY = Duration.ofSeconds(15);
 
-    /** For a pooler that may still be paused. */
+    /** For a pooler that may still be paused, or has to reconnect. */
     private static final Duration RETRY_EVERY = Duration.ofSeconds(1);
 
     private final EstateState estate;
@@ -133,8 +133,8 @@ final class CityPoolers {
         if (!(estate.permit() instanceof Permit.Absent)) {
             switch (reconnects.next(route, now)) {
                 case DROP -> pods.values().forEach(PoolerPod::drop);
-                case RECONNECT -> idle().forEach(PoolerPod::reconnect);
-                case NONE -> retryResume(now);
+                case RECONNECT -> pods.values().forEach(PoolerPod::reconnect);
+                case NONE -> retry(now);
             }
         }
         if (isDue(polledAt, POLL_EVERY, now)) {
@@ -143,10 +143,11 @@ final class CityPoolers {
         }
     }
 
-    private void retryResume(Instant now) {
+    private void retry(Instant now) {
         if (isDue(retriedAt, RETRY_EVERY, now)) {
             retriedAt = now;
             idle().filter(PoolerPod::mayBePaused).forEach(PoolerPod::resume);
+            idle().filter(PoolerPod::reconnectDue).forEach(PoolerPod::reconnect);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.siaga.pooler;
 
+import java.util.Collections;
 import dev.siaga.adapter.pgbouncer.AdminConsole;
 import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateKey;
@@ -49,6 +50,7 @@ final class PoolerPod {
     /** True at first: another replica may have paused it. */
     private volatile boolean mayBePaused = true;
 
+    private volatile boolean reconnectDue;
     private volatile Optional<Finding> found = Optional.empty();
 
     PoolerPod(EstateKey estate, String name, Connector connector, OperatorClock clock, Executor threads) {
@@ -83,6 +85,7 @@ final class PoolerPod {
     void pause() {
         submit((console, databases) -> {
             mayBePaused = true;
+            reconnectDue = false;
             if (!console.pause(names(databases), PoolerPause.TRANSACTIONS)) {
                 LOG.warnf(
                         "estate=%s the switchover goes on, although a transaction or a session of the pooler %s hasn't ended",
@@ -99,8 +102,21 @@ final class PoolerPod {
         });
     }
 
+    boolean reconnectDue() {
+        return reconnectDue;
+    }
+
+    /** It stays due while PgBouncer logs in to PostgreSQL, because it would then make transactions fail. */
     void reconnect() {
-        submit((console, databases) -> console.reconnect(names(databases)));
+        reconnectDue = true;
+        if (idle()) {
+            submit((console, databases) -> {
+                if (Collections.disjoint(names(databases), console.loggingIn())) {
+                    reconnectDue = false;
+                    console.reconnect(names(databases));
+                }
+            });
+        }
     }
 
     /** A client whose primary has lost power would wait for a TCP timeout, and only {@code KILL} ends that wait. */

@@ -157,6 +157,30 @@ class PoolerPodIT {
     }
 
     @Test
+    void a_reconnect_waits_until_no_login_is_under_way() throws Exception {
+        try (var client = pgbouncer.connect("orders")) {
+            run(pod, PoolerPod::pause);
+            run(pod, PoolerPod::resume);
+            Future<String> first;
+            pgbouncer.signalPostmaster("STOP");
+            try {
+                first = ask(client, "pg_backend_pid()");
+                await().atMost(SOON).until(() -> console("admin").loggingIn().contains("orders"));
+                run(pod, PoolerPod::reconnect);
+                assertTrue(pod.reconnectDue());
+            } finally {
+                pgbouncer.signalPostmaster("CONT");
+            }
+            String before = answer(first);
+
+            run(pod, PoolerPod::reconnect);
+
+            assertFalse(pod.reconnectDue());
+            assertNotEquals(before, answer(ask(client, "pg_backend_pid()")));
+        }
+    }
+
+    @Test
     void a_frozen_pooler_is_reported_and_is_not_paused_afterwards() throws Exception {
         pgbouncer.signal("STOP");
         try {
@@ -183,7 +207,7 @@ class PoolerPodIT {
     }
 
     @Test
-    void polls_leave_no_connection_open() throws IOException {
+    void polls_share_their_connections() throws IOException {
         run(pod, PoolerPod::poll);
         long before = openFiles();
 

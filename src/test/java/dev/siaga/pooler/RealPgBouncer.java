@@ -102,6 +102,11 @@ final class RealPgBouncer implements AutoCloseable {
         Command.run(List.of("kill", "-" + name, Long.toString(pgbouncer.pid())));
     }
 
+    /** Only new sessions notice it. */
+    void signalPostmaster(String name) {
+        Command.run(List.of("kill", "-" + name, Long.toString(postgres.pid())));
+    }
+
     @Override
     public void close() {
         pgbouncer.destroyForcibly().onExit().join();

@@ -1,5 +1,6 @@
 package dev.siaga.adapter.pgbouncer;
 
+import java.util.function.Predicate;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
@@ -99,10 +100,19 @@ public final class AdminConsole {
         answer(sendForEach("RECONNECT", databases));
     }
 
+    /** The databases with a connection to PostgreSQL whose login hasn't ended. */
+    public Set<String> loggingIn() throws IOException {
+        return databasesOfServers(row -> row.getString("state").equals("new"));
+    }
+
     /** The databases with a connection that {@link #reconnect} hasn't closed yet. */
     public Set<String> stillConnected() throws IOException {
+        return databasesOfServers(row -> row.getInteger("close_needed") != 0);
+    }
+
+    private Set<String> databasesOfServers(Predicate<Row> wanted) throws IOException {
         return rows("SHOW SERVERS").stream()
-                .filter(row -> row.getInteger("close_needed") != 0)
+                .filter(wanted)
                 .map(row -> row.getString("database"))
                 .collect(Collectors.toSet());
     }
