@@ -1,7 +1,7 @@
 # The sample's PgBouncer, with the lab's password. The lab fills in what stands in double braces.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-namespace: orders
+namespace: "{{namespace}}"
 resources: ["{{here}}/../../../../../config/samples/complete/base/pooler"]
 patches:
   - target: {kind: Secret, name: orders-pooler-users}

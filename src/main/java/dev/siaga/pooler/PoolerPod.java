@@ -1,6 +1,5 @@
 package dev.siaga.pooler;
 
-import java.util.Collections;
 import dev.siaga.adapter.pgbouncer.AdminConsole;
 import dev.siaga.estate.Entrances;
 import dev.siaga.estate.EstateKey;
@@ -11,6 +10,7 @@ import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Reason;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.siaga.lab.client;
 
 import dev.siaga.lab.Command;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,13 @@ public record Pgbench(Path program) {
     /** The same as docs/applications.md says it for PgBouncer. Before its version 1.21 it keeps no prepared statements. */
     public void runThroughPooler(Route route, int transactionsPerSecond) throws IOException, InterruptedException {
         run(route, transactionsPerSecond, "extended", address -> "postgresql://app:app@" + address + "/orders");
+    }
+
+    /** The errors in a file that has its output. */
+    public static List<String> errors(Path output) throws IOException {
+        return Files.readAllLines(output).stream()
+                .filter(line -> line.startsWith("pgbench: error"))
+                .toList();
     }
 
     private void run(Route route, int transactionsPerSecond, String protocol, UnaryOperator<String> url)

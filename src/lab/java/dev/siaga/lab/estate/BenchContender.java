@@ -24,6 +24,9 @@ sealed interface BenchContender {
     /** How a client in a city finds the primary, as the last arguments of {@link LoadMain}. */
     List<String> route(City city);
 
+    /** Puts PgBouncer in front of it in every city, unless it is there. */
+    SamplePooler pooler();
+
     /** Makes it ready to be measured, once it is whole. */
     default void begin() {}
 
@@ -60,6 +63,11 @@ sealed interface BenchContender {
         @Override
         public List<String> route(City city) {
             return List.of(running.estate().writeAddress(city).orElseThrow());
+        }
+
+        @Override
+        public SamplePooler pooler() {
+            return SamplePooler.of(running);
         }
 
         @Override
@@ -104,6 +112,11 @@ sealed interface BenchContender {
         @Override
         public List<String> route(City city) {
             return estate.memberFiles();
+        }
+
+        @Override
+        public SamplePooler pooler() {
+            return estate.pooler();
         }
 
         @Override

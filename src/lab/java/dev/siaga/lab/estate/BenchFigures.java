@@ -43,6 +43,11 @@ record BenchFigures(BenchScenario scenario, List<BenchTrial> trials) {
         return trials.stream().mapToLong(BenchTrial::lostRows).sum();
     }
 
+    /** Over all trials. */
+    long clientErrors() {
+        return trials.stream().mapToLong(BenchTrial::clientErrors).sum();
+    }
+
     /** The worst trial's. */
     long dualWriterMillis() {
         return worst(BenchTrial::dualWriterMillis);

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The conditions of a trial: which clients run, and how far apart the cities are. */
 sealed interface BenchLoad {
     /** Starts the write probes and the clients, whose logs are in a folder. */
-    Judges start(BenchContender contender, Path folder) throws IOException;
+    Judges start(BenchContender contender, BenchScenario scenario, Path folder) throws IOException;
 
     /** Empty if the cities stay next to each other. */
     Optional<Distance> distance();
@@ -24,7 +24,7 @@ sealed interface BenchLoad {
     /** One connection in each city, and no distance. */
     record Light() implements BenchLoad {
         @Override
-        public Judges start(BenchContender contender, Path folder) throws IOException {
+        public Judges start(BenchContender contender, BenchScenario scenario, Path folder) throws IOException {
             return contender.underLoad(folder);
         }
 
@@ -41,7 +41,7 @@ sealed interface BenchLoad {
     }
 
     /**
-     * pgbench and a JDBC pool in each city.
+     * pgbench and a JDBC pool in each city. In a switchover they connect through PgBouncer.
      *
      * @param rate transactions a second of pgbench, in all cities together
      */
@@ -49,14 +49,20 @@ sealed interface BenchLoad {
         private static final Duration ROUND_TRIP = Duration.ofMillis(15);
 
         @Override
-        public Judges start(BenchContender contender, Path folder) throws IOException {
+        public Judges start(BenchContender contender, BenchScenario scenario, Path folder) throws IOException {
+            Optional<SamplePooler> pooler =
+                    scenario == BenchScenario.SWITCHOVER ? Optional.of(contender.pooler()) : Optional.empty();
             var judges = Judges.start(contender.databases(), folder);
             judges.commitsWait(contender.commitsWait());
             var pgbench = PgbenchSetup.pgbench(contender.databases()).program().toString();
             for (City city : City.ALL) {
                 var words = new ArrayList<>(List.of(pgbench, Integer.toString(rate / City.ALL.size())));
-                words.addAll(contender.route(city));
-                judges.startWriter(city, LoadMain.class, words, BenchContender.ROWS_PER_SECOND);
+                words.addAll(pooler.map(one -> List.of(one.address(city))).orElseGet(() -> contender.route(city)));
+                judges.startWriter(
+                        city,
+                        pooler.isPresent() ? PoolerLoadMain.class : LoadMain.class,
+                        words,
+                        BenchContender.ROWS_PER_SECOND);
             }
             return judges;
         }

@@ -125,10 +125,11 @@ public final class BenchMain {
         var other = RunningEstate.except(primary).get(round % 2);
         var folder = run.resolve("trials").resolve(round + "-" + scenario.title() + "-" + contender.name());
         var distance = load.distance();
-        try (var judges = load.start(contender, folder);
+        try (var judges = load.start(contender, scenario, folder);
                 var _ = new Narrator(contender.databases(), progress)) {
             awaitJournals("some load", judges, City.ALL, journal -> journal.acknowledged() >= ROWS_BEFORE_THE_FAULT);
             progress.say("  FAULT: " + scenario.title() + " of " + primary);
+            long errorsBefore = judges.clientErrors();
             var fault = Instant.now();
             if (scenario == BenchScenario.POWER_CUT) {
                 distance.ifPresent(tunnels -> tunnels.unplug(primary));
@@ -152,7 +153,7 @@ public final class BenchMain {
             awaitJournals("writes in every city", judges, City.ALL, journal -> journal.acceptedSince(healed));
             contender.settle();
             tellSteps(contender.databases().lab().logs(), fault, judges, clients);
-            return BenchTrial.read(judges, contender.databases(), fault, clients);
+            return BenchTrial.read(judges, contender.databases(), fault, clients, judges.clientErrors() - errorsBefore);
         }
     }
 

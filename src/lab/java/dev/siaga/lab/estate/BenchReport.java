@@ -51,7 +51,8 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         var back = figures.throughputBack();
         verdict.tell(name + ": no writes, median, s", name + "_median_s", figures.median())
                 .tell(name + ": until 90 % throughput, median, s", name + "_throughput_s", back.median())
-                .tell(name + ": the same at most, s", name + "_throughput_max_s", back.max());
+                .tell(name + ": the same at most, s", name + "_throughput_max_s", back.max())
+                .tell(name + ": errors of clients", name + "_errors", figures.clientErrors());
     }
 
     private void compareThroughput(Verdict verdict, String name, BenchFigures figures, double aimOfPowerCut) {
@@ -60,7 +61,7 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         var what = name + " / stretched, until 90 % throughput";
         switch (scenario) {
             case POWER_CUT -> expect(verdict, what, name + "_ratio", ratio, aimOfPowerCut);
-            case SWITCHOVER -> expect(verdict, what, name + "_ratio", ratio, 1);
+            case SWITCHOVER -> expect(verdict, what, name + "_ratio", ratio, 0.5);
             case CUT_OFF, DATABASE_DEATH -> verdict.tell(what, name + "_ratio", hundredths(ratio));
         }
     }

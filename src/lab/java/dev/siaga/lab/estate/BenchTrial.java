@@ -25,9 +25,11 @@ record BenchTrial(
         Duration reducedThroughput,
         long lostRows,
         long dualWriterMillis,
-        long blindMillis) {
+        long blindMillis,
+        long clientErrors) {
     /** Reads the books of an estate that is whole again, {@code clients} being the cities whose clients count. */
-    static BenchTrial read(Judges judges, Databases databases, Instant fault, List<City> clients) throws SQLException {
+    static BenchTrial read(Judges judges, Databases databases, Instant fault, List<City> clients, long clientErrors)
+            throws SQLException {
         var journals = clients.stream().map(judges::journal).toList();
         var probe = judges.probe();
         return new BenchTrial(
@@ -45,19 +47,21 @@ record BenchTrial(
                 City.ALL.stream()
                         .mapToLong(city -> probe.blindMillis(city.name()))
                         .max()
-                        .orElseThrow());
+                        .orElseThrow(),
+                clientErrors);
     }
 
     /** One line for scripts. */
     String line() {
-        return "first_write_s=%.1f longest_outage_s=%.1f throughput_back_s=%.1f lost_rows=%d dual_writer_ms=%d blind_ms=%d"
+        return "first_write_s=%.1f longest_outage_s=%.1f throughput_back_s=%.1f lost_rows=%d dual_writer_ms=%d blind_ms=%d client_errors=%d"
                 .formatted(
                         firstWrite.toMillis() / 1000.0,
                         longestOutage.toMillis() / 1000.0,
                         reducedThroughput.toMillis() / 1000.0,
                         lostRows,
                         dualWriterMillis,
-                        blindMillis);
+                        blindMillis,
+                        clientErrors);
     }
 
     static Throughput throughput(Judges judges, List<City> clients) {

@@ -10,6 +10,7 @@ import dev.siaga.lab.client.GrowingLog;
 import dev.siaga.lab.client.Journal;
 import dev.siaga.lab.client.Kind;
 import dev.siaga.lab.client.Outcome;
+import dev.siaga.lab.client.Pgbench;
 import dev.siaga.lab.client.ReaderMain;
 import dev.siaga.lab.client.WriteProbe;
 import dev.siaga.lab.client.WriteProbeMain;
@@ -170,6 +171,22 @@ public final class Judges implements AutoCloseable {
         return new Journal(all(journalFile(city, Kind.WRITES)));
     }
 
+    /** The writes that have failed in all cities, and the errors that pgbench has printed beside them. */
+    long clientErrors() throws IOException {
+        long errors = 0;
+        for (City city : databases.lab().everyCity()) {
+            errors += journal(city).attempts().stream()
+                    .filter(attempt -> attempt.outcome() != Outcome.ACCEPTED)
+                    .count();
+            errors += Pgbench.errors(output(city, "writer")).size();
+        }
+        return errors;
+    }
+
+    Path output(City city, String name) {
+        return databases.lab().logs().resolve(city.name() + "-" + name + ".log");
+    }
+
     /** How well the clients of a city were served between two instants; by which city's database, or by which city's main or backup. */
     public Availability availability(City city, Kind kind, Instant from, Instant to) {
         return Availability.of(named(all(journalFile(city, kind))), from, to);
@@ -218,11 +235,7 @@ public final class Judges implements AutoCloseable {
         var command = new ArrayList<>(List.of("setsid"));
         command.addAll(JavaProgram.withoutQuarkus(main.getName(), "48m"));
         command.addAll(List.of(arguments));
-        var log = databases
-                .lab()
-                .logs()
-                .resolve(city.name() + "-" + name + ".log")
-                .toFile();
+        var log = output(city, name).toFile();
         var process = new ProcessBuilder(databases.lab().city(city.name()).fromInside(command))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log))

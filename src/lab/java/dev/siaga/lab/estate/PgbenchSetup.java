@@ -77,7 +77,8 @@ record PgbenchSetup(Path run, Progress progress) {
     private boolean isSteady(BenchContender contender, int rate) throws Exception {
         var load = new BenchLoad.Heavy(rate);
         try (var _ = load.distance().orElseThrow();
-                var judges = load.start(contender, run.resolve("rates").resolve(Integer.toString(rate)))) {
+                var judges = load.start(
+                        contender, BenchScenario.POWER_CUT, run.resolve("rates").resolve(Integer.toString(rate)))) {
             BenchMain.awaitJournals("some load", judges, City.ALL, journal -> journal.acknowledged() >= 150);
             var primary = contender.databases().awaitPrimary();
             var before = transactions(primary);

@@ -1,9 +1,7 @@
 package dev.siaga.lab.estate;
 
-import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
-import dev.siaga.lab.Template;
 import dev.siaga.lab.client.Attempt;
 import dev.siaga.lab.client.AttemptLog;
 import dev.siaga.lab.client.Journal;
@@ -18,13 +16,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /** The sample's PgBouncer in every city, with pgbench and a JDBC pool that write through it. */
 final class PoolerClients {
-    private static final Template POOLER = Template.read("src/test/resources/lab/pooler/city.yaml");
-    private static final String NAMED = """
-            {"spec": {"poolers": [{"matchLabels": {"app.kubernetes.io/name": "pgbouncer"}, "credentialsSecret": "orders-pooler-admin"}]}}""";
     private static final String NAME = "pooled";
     private static final int ROWS_PER_SECOND = 10;
     private static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -36,46 +30,17 @@ final class PoolerClients {
     PoolerClients(RunningEstate running) throws IOException {
         this.running = running;
         this.lab = running.lab();
-        for (City city : lab.everyCity()) {
-            lab.applyManifests(city.name(), POOLER.overlay(lab.overlayFolder(city, "pooler"), Map.of()));
-            new CityClusters(lab).change(city, NAMED);
-        }
+        var pooler = SamplePooler.of(running);
         Pgbench pgbench = PgbenchSetup.pgbench(running.estate());
         pgbench.initialize(running.estate().awaitPrimary().address());
         for (City city : lab.everyCity()) {
-            lab.kubectl(city.name())
-                    .run("-n", Estate.NAMESPACE, "rollout", "status", "deployment/orders-pooler", "--timeout=2m");
-            running.until("Siaga to reach the poolers of " + city, PATIENCE, () -> available(city));
-            start(city, pgbench);
+            start(city, pgbench, pooler.address(city));
         }
     }
 
-    private boolean available(City city) {
-        return lab
-                .city(city.name())
-                .client()
-                .resources(CityCluster.class)
-                .inNamespace(Estate.NAMESPACE)
-                .withName(city.name())
-                .get()
-                .getStatus()
-                .conditions()
-                .stream()
-                .anyMatch(condition -> condition.getType().equals("PoolersAvailable")
-                        && condition.getStatus().equals("True"));
-    }
-
-    private void start(City city, Pgbench pgbench) throws IOException {
+    private void start(City city, Pgbench pgbench, String address) throws IOException {
         Files.deleteIfExists(journalFile(city));
         Files.deleteIfExists(output(city));
-        String address = lab.city(city.name())
-                .client()
-                .services()
-                .inNamespace(Estate.NAMESPACE)
-                .withName("orders-pooler")
-                .get()
-                .getSpec()
-                .getClusterIP();
         running.judges()
                 .launch(
                         city,
@@ -86,7 +51,8 @@ final class PoolerClients {
                         Integer.toString(ROWS_PER_SECOND),
                         journalFile(city).toString(),
                         pgbench.program().toString(),
-                        address + ":5432");
+                        Integer.toString(ROWS_PER_SECOND),
+                        address);
         awaitWrites(List.of(city));
     }
 
@@ -111,8 +77,7 @@ final class PoolerClients {
                     .filter(attempt -> attempt.outcome() != Outcome.ACCEPTED)
                     .map(attempt -> city + " at " + attempt.answeredAt() + ": " + attempt.detail())
                     .forEach(errors::add);
-            Files.readAllLines(output(city)).stream()
-                    .filter(line -> line.startsWith("pgbench: error"))
+            Pgbench.errors(output(city)).stream()
                     .map(line -> city + ": " + line)
                     .forEach(errors::add);
         }
@@ -141,6 +106,6 @@ final class PoolerClients {
     }
 
     private Path output(City city) {
-        return lab.logs().resolve("%s-%s.log".formatted(city.name(), NAME));
+        return running.judges().output(city, NAME);
     }
 }

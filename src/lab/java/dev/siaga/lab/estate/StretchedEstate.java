@@ -4,6 +4,7 @@ import dev.siaga.lab.City;
 import dev.siaga.lab.Lab;
 import dev.siaga.lab.Patience;
 import dev.siaga.lab.Progress;
+import dev.siaga.lab.Template;
 import dev.siaga.lab.Tools;
 import dev.siaga.lab.maker.Maker;
 import java.io.IOException;
@@ -11,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What users have without Siaga: one Patroni cluster over all cities, whose leader lock is a key of the stretched etcd. As many members
@@ -20,6 +23,7 @@ final class StretchedEstate extends Databases {
     private static final String NAMESPACE = "orders-stretched";
     private static final int MEMBERS_OF_A_CITY = 2;
     private static final Path MANIFESTS = Path.of("src/test/resources/lab/stretched");
+    private static final Template HAPROXY = Template.read("src/test/resources/lab/stretched/haproxy/city.yaml");
 
     private StretchedEstate(Lab lab) {
         super(lab, NAMESPACE, Maker.MANIFESTS.members(), lab.runFolder().resolve("stretched"));
@@ -100,6 +104,23 @@ final class StretchedEstate extends Databases {
             judges.startWriter(city, StretchedWriterMain.class, memberFiles(), BenchContender.ROWS_PER_SECOND);
         }
         return judges;
+    }
+
+    /** Puts the sample's PgBouncer into every city, with an HAProxy that leads it to the primary. */
+    SamplePooler pooler() {
+        String servers = City.ALL.stream()
+                .flatMap(city -> members(city).stream())
+                .map(member -> "server %s %s".formatted(member.pod(), member.address()))
+                .collect(Collectors.joining("\n          "));
+        City.ALL.parallelStream().forEach(city -> {
+            lab().applyManifests(
+                            city.name(),
+                            HAPROXY.overlay(lab().overlayFolder(city, "haproxy"), Map.of("servers", servers)));
+            lab().kubectl(city.name()).run("-n", NAMESPACE, "rollout", "status", "deployment/haproxy", "--timeout=2m");
+        });
+        var pooler = new SamplePooler(lab(), NAMESPACE);
+        pooler.deploy();
+        return pooler;
     }
 
     List<String> memberFiles() {

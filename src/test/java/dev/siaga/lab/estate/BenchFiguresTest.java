@@ -144,6 +144,7 @@ class BenchFiguresTest {
                 Duration.ofSeconds(outage),
                 lost,
                 dual,
-                200);
+                200,
+                0);
     }
 }
