@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * {@code make bench-failover}: every fault on Siaga's estate, whose commits wait for other cities or don't, and on a Patroni cluster stretched over the same three
@@ -136,11 +137,12 @@ public final class BenchMain {
             }
             scenario.strike(contender, primary, other);
             var clients = scenario.clients(primary);
+            var recovery = scenario.recovery(fault, other);
             awaitJournals(
                     "recovery",
                     judges,
                     clients,
-                    journal -> journal.recoveryAfter(fault).isPresent());
+                    journal -> recovery.apply(journal).isPresent());
             await("90 % of the throughput")
                     .pollInterval(Duration.ofSeconds(1))
                     .atMost(PATIENCE)
@@ -152,17 +154,22 @@ public final class BenchMain {
             var healed = Instant.now();
             awaitJournals("writes in every city", judges, City.ALL, journal -> journal.acceptedSince(healed));
             contender.settle();
-            tellSteps(contender.databases().lab().logs(), fault, judges, clients);
-            return BenchTrial.read(judges, contender.databases(), fault, clients, judges.clientErrors() - errorsBefore);
+            Map<String, Duration> recoveries = clients.stream()
+                    .collect(Collectors.toMap(
+                            City::name,
+                            city -> recovery.apply(judges.journal(city)).orElseThrow()));
+            tellSteps(contender.databases().lab().logs(), fault, recoveries);
+            return BenchTrial.read(
+                    judges,
+                    contender.databases(),
+                    fault,
+                    clients,
+                    Collections.min(recoveries.values()),
+                    judges.clientErrors() - errorsBefore);
         }
     }
 
-    private void tellSteps(Path logs, Instant asked, Judges judges, List<City> clients) throws IOException {
-        Map<String, Duration> recoveries = new HashMap<>();
-        for (City city : clients) {
-            recoveries.put(
-                    city.name(), judges.journal(city).recoveryAfter(asked).orElseThrow());
-        }
+    private void tellSteps(Path logs, Instant asked, Map<String, Duration> recoveries) throws IOException {
         MoveSteps.of(logs, asked, recoveries).forEach(step -> progress.say("  STEP " + step));
         var took = Collections.max(recoveries.values());
         var waited = Strain.ofMachine().between(asked, asked.plus(took));

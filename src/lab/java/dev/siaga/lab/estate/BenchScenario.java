@@ -3,10 +3,14 @@ package dev.siaga.lab.estate;
 import dev.siaga.lab.City;
 import dev.siaga.lab.Outage;
 import dev.siaga.lab.Part;
+import dev.siaga.lab.client.Journal;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** What befalls the primary city, whose clients are asked how long it took, and which time is the figure. */
 enum BenchScenario {
@@ -62,6 +66,11 @@ enum BenchScenario {
             case POWER_CUT, CUT_OFF -> RunningEstate.except(primary);
             case DATABASE_DEATH, SWITCHOVER -> City.ALL;
         };
+    }
+
+    /** From the fault until a client writes again. Behind a pooler, no write fails in a switchover to {@code other}. */
+    Function<Journal, Optional<Duration>> recovery(Instant fault, City other) {
+        return journal -> this == SWITCHOVER ? journal.firstCommitIn(other, fault) : journal.recoveryAfter(fault);
     }
 
     /** The time that is compared: to the first write after a fault, the longest outage of a planned move. */

@@ -28,15 +28,18 @@ record BenchTrial(
         long blindMillis,
         long clientErrors) {
     /** Reads the books of an estate that is whole again, {@code clients} being the cities whose clients count. */
-    static BenchTrial read(Judges judges, Databases databases, Instant fault, List<City> clients, long clientErrors)
+    static BenchTrial read(
+            Judges judges,
+            Databases databases,
+            Instant fault,
+            List<City> clients,
+            Duration firstWrite,
+            long clientErrors)
             throws SQLException {
         var journals = clients.stream().map(judges::journal).toList();
         var probe = judges.probe();
         return new BenchTrial(
-                journals.stream()
-                        .map(journal -> journal.recoveryAfter(fault).orElseThrow())
-                        .min(Comparator.naturalOrder())
-                        .orElseThrow(),
+                firstWrite,
                 journals.stream()
                         .map(Journal::longestOutage)
                         .max(Comparator.naturalOrder())
