@@ -99,4 +99,6 @@ def files_of(packages: tuple[str, ...]) -> list[str]:
     # /bin and /lib are links, and packages name their files by either path.
     real = {os.path.join(os.path.realpath(os.path.dirname(path)), os.path.basename(path)) for path in listed if path.startswith("/") and path != "/."}
     compiled = {str(file) for path in real if path.endswith(".py") for file in Path(path).parent.glob("__pycache__/%s.*" % Path(path).stem)}
-    return sorted(path for path in real | compiled if os.path.lexists(path))
+    # ldconfig links a library's name to its newest version, which need not be the package's.
+    linked = {os.path.realpath(path) for path in real if ".so." in path}
+    return sorted(path for path in real | compiled | linked if os.path.lexists(path))
