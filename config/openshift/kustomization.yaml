@@ -9,6 +9,12 @@ patches:
       kind: StatefulSet
       metadata: {name: any}
       spec: {template: {spec: {securityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}}}}
+  - target: {kind: Deployment}
+    patch: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: any}
+      spec: {template: {spec: {securityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}}}}
   - target: {kind: Job}
     patch: |
       apiVersion: batch/v1
