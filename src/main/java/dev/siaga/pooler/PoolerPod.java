@@ -16,6 +16,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -50,6 +52,8 @@ final class PoolerPod {
     /** True at first: another replica may have paused it. */
     private volatile boolean mayBePaused = true;
 
+    private volatile List<String> listed = List.of();
+    private volatile List<String> paused = List.of();
     private volatile boolean reconnectDue;
     private volatile Optional<Finding> found = Optional.empty();
 
@@ -86,6 +90,7 @@ final class PoolerPod {
         submit((console, databases) -> {
             mayBePaused = true;
             reconnectDue = false;
+            paused = names(databases);
             if (!console.pause(names(databases), PoolerPause.TRANSACTIONS)) {
                 LOG.warnf(
                         "estate=%s the switchover goes on, although a transaction or a session of the pooler %s hasn't ended",
@@ -96,8 +101,15 @@ final class PoolerPod {
 
     void resume() {
         submit((console, databases) -> {
-            console.resume(names(
-                    databases.stream().filter(AdminConsole.Database::paused).toList()));
+            // PgBouncer stops listing an unused database of the entry *, but keeps it paused.
+            List<String> due = Stream.concat(
+                            paused.stream().filter(Predicate.not(names(databases)::contains)),
+                            databases.stream()
+                                    .filter(AdminConsole.Database::paused)
+                                    .map(AdminConsole.Database::name))
+                    .toList();
+            paused = List.of();
+            console.resume(due);
             mayBePaused = false;
         });
     }
@@ -147,6 +159,11 @@ final class PoolerPod {
             List<AdminConsole.Database> all = console.databases();
             List<AdminConsole.Database> writing =
                     all.stream().filter(this::leadsToPrimary).toList();
+            // One that is paused when it appears was left by a replica that has died during a pause.
+            if (writing.stream().anyMatch(database -> database.paused() && !listed.contains(database.name()))) {
+                mayBePaused = true;
+            }
+            listed = names(writing);
             command.run(console, writing);
             kept = Optional.of(console);
             return writing.isEmpty()

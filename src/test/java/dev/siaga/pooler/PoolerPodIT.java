@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Siaga's commands do to the clients of a real PgBouncer. */
 class PoolerPodIT {
@@ -53,7 +55,7 @@ class PoolerPodIT {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         pgbouncer.close();
         vertx.close();
     }
@@ -121,6 +123,43 @@ class PoolerPodIT {
 
             assertEquals("1", answer(held));
             assertEquals("2", answer(ask(open, "2")));
+        }
+    }
+
+    /** PgBouncer takes it off its list. It then crashes at a {@code RESUME} if a {@code PAUSE} still waits. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_pause_of_an_unused_database_of_the_wildcard_ends_too(boolean restarted) throws Exception {
+        try (var open = pgbouncer.connect("orders")) {
+            open.setAutoCommit(false);
+            answer(ask(open, "1"));
+            pgbouncer.connect(ODD_NAME).close();
+            try (var odd = pgbouncer.connect(ODD_NAME)) {
+                answer(ask(odd, "1"));
+                run(pod, PoolerPod::pause);
+            }
+            await().atMost(SOON)
+                    .until(() -> console("admin").databases().stream()
+                            .noneMatch(listed -> listed.name().equals(ODD_NAME)));
+            PoolerPod resuming = restarted ? pod(ESTATE, "admin") : pod;
+
+            run(resuming, PoolerPod::resume);
+
+            assertEquals("2", answer(ask(open, "2")));
+            var next = new FutureTask<>(() -> {
+                try (var odd = pgbouncer.connect(ODD_NAME)) {
+                    return answer(ask(odd, "1"));
+                }
+            });
+            Thread.startVirtualThread(next);
+            if (restarted) {
+                await().atMost(SOON).until(() -> {
+                    run(resuming, PoolerPod::poll);
+                    return resuming.mayBePaused();
+                });
+                run(resuming, PoolerPod::resume);
+            }
+            assertEquals("1", answer(next));
         }
     }
 

@@ -108,7 +108,11 @@ final class RealPgBouncer implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
+        if (!pgbouncer.isAlive()) {
+            System.out.printf(
+                    "PgBouncer has ended with %d:%n%s", pgbouncer.exitValue(), Files.readString(folder.resolve("log")));
+        }
         pgbouncer.destroyForcibly().onExit().join();
         postgres.descendants().forEach(ProcessHandle::destroyForcibly);
         postgres.destroyForcibly().onExit().join();

@@ -34,7 +34,7 @@ import java.util.stream.StreamSupport;
 public final class AdminConsole {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** Longer than two polls. It also closes the connection of a command that nobody waits for any more. */
+    /** Longer than two polls. */
     private static final int IDLE_SECONDS = 40;
 
     public record Login(String user, String password) {
@@ -68,7 +68,7 @@ public final class AdminConsole {
                 .setIdleTimeout(IDLE_SECONDS);
     }
 
-    /** A database that only the entry {@code *} names is listed once a client has used it. */
+    /** A database that only the entry {@code *} names is listed only while it has a connection. */
     public List<Database> databases() throws IOException {
         return rows("SHOW DATABASES").stream()
                 .map(row -> new Database(
@@ -81,7 +81,7 @@ public final class AdminConsole {
     /** Answers whether their transactions have ended in time. New ones wait for {@link #resume} in either case. */
     public boolean pause(Collection<String> databases, Duration transactions) throws IOException {
         try {
-            await(sendForEach("PAUSE", databases), transactions);
+            await(sendForEach("PAUSE", databases, transactions));
             return true;
         } catch (TimeoutException _) {
             return false;
@@ -89,7 +89,7 @@ public final class AdminConsole {
     }
 
     public void resume(Collection<String> databases) throws IOException {
-        answer(sendForEach("RESUME", databases));
+        answer(sendForEach("RESUME", databases, TIMEOUT));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class AdminConsole {
      * as failed, and then refuses new transactions until the next login has succeeded.
      */
     public void reconnect(Collection<String> databases) throws IOException {
-        answer(sendForEach("RECONNECT", databases));
+        answer(sendForEach("RECONNECT", databases, TIMEOUT));
     }
 
     /** The databases with a connection to PostgreSQL whose login hasn't ended. */
@@ -119,33 +119,31 @@ public final class AdminConsole {
 
     /** Closes all their connections, also those of clients, and leaves them paused. */
     public void kill(Collection<String> databases) throws IOException {
-        answer(sendForEach("KILL", databases));
+        answer(sendForEach("KILL", databases, TIMEOUT));
     }
 
     private List<Row> rows(String command) throws IOException {
-        return StreamSupport.stream(answer(send(command)).spliterator(), false).toList();
+        return StreamSupport.stream(answer(send(command, TIMEOUT)).spliterator(), false)
+                .toList();
     }
 
-    private Future<?> sendForEach(String command, Collection<String> databases) {
+    private Future<?> sendForEach(String command, Collection<String> databases, Duration timeout) {
         return Future.join(databases.stream()
-                .map(name -> send("%s \"%s\"".formatted(command, name.replace("\"", "\"\""))))
+                .map(name -> send("%s \"%s\"".formatted(command, name.replace("\"", "\"\"")), timeout))
                 .toList());
     }
 
-    private Future<RowSet<Row>> send(String command) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        return connection().compose(connection -> {
-            // After a slow login, a PAUSE could arrive later than the RESUME that was to end it.
-            Future<RowSet<Row>> answer =
-                    System.nanoTime() - end < 0 ? connection.query(command).execute() : Future.failedFuture("too late");
-            return answer.andThen(sent -> {
-                if (sent.succeeded()) {
-                    idle.push(connection);
-                } else {
-                    connection.close();
-                }
-            });
-        });
+    /**
+     * A command that takes too long loses its connection. So a {@code PAUSE} is never sent after the {@code RESUME} that was
+     * to end it, and doesn't wait during that {@code RESUME}, which can crash PgBouncer.
+     */
+    private Future<RowSet<Row>> send(String command, Duration timeout) {
+        Future<PgConnection> connecting = connection();
+        Future<RowSet<Row>> answer = connecting
+                .timeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .compose(connection ->
+                        connection.query(command).execute().timeout(timeout.toMillis(), TimeUnit.MILLISECONDS));
+        return answer.andThen(sent -> connecting.onSuccess(sent.succeeded() ? idle::push : PgConnection::close));
     }
 
     private Future<PgConnection> connection() {
@@ -157,16 +155,19 @@ public final class AdminConsole {
 
     private static <T> T answer(Future<T> sent) throws IOException {
         try {
-            return await(sent, TIMEOUT);
+            return await(sent);
         } catch (TimeoutException e) {
             throw new IOException("it doesn't answer in time", e);
         }
     }
 
-    private static <T> T await(Future<T> sent, Duration timeout) throws IOException, TimeoutException {
+    private static <T> T await(Future<T> sent) throws IOException, TimeoutException {
         try {
-            return sent.toCompletionStage().toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return sent.toCompletionStage().toCompletableFuture().get();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException late) {
+                throw late;
+            }
             throw new IOException(
                     e.getCause() instanceof PgException refusal
                             ? "it says \"%s\": check credentialsSecret, and PgBouncer's admin_users and auth_file"
