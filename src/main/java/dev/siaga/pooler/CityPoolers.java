@@ -41,6 +41,7 @@ final class CityPoolers {
     private final TrafficSlices traffic;
     private final WriterCheck writers;
     private final Reconnects reconnects = new Reconnects();
+    private final RouteAge routeAge = new RouteAge();
     private final Map<PoolerPods.Target, PoolerPod> pods = new LinkedHashMap<>();
 
     private Instant polledAt = Instant.EPOCH;
@@ -78,6 +79,7 @@ final class CityPoolers {
         Instant now = estate.clock().now();
         Quorum quorum = estate.quorum().quorum(estate.estate().timing());
         WriterRoute route = traffic.route(estate);
+        routeAge.saw(route, now);
         if (!paused()) {
             report(named, update(named));
         }
@@ -87,7 +89,9 @@ final class CityPoolers {
             return true;
         }
         boolean mayBePaused = paused() || pods.values().stream().anyMatch(PoolerPod::mayBePaused);
-        if (mayBePaused && !estate.stopped() && PoolerPause.lasts(quorum, now, () -> writers.writable(quorum, route))) {
+        if (mayBePaused
+                && !estate.stopped()
+                && PoolerPause.lasts(quorum, now, () -> routeAge.onAllNodes(now) && writers.writable(quorum, route))) {
             return paused();
         }
         if (paused()) {
