@@ -15,7 +15,7 @@ updates:
     schedule: {interval: weekly}
     groups: {patroni: {patterns: ["*"]}}
   - package-ecosystem: maven
-    directory: /
+    directories: [/, /tools/debezium]
     schedule: {interval: weekly}
     groups: {java: {patterns: ["*"]}}
   - package-ecosystem: gomod

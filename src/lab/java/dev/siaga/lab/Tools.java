@@ -45,6 +45,11 @@ public record Tools(Path controlPlane, Path node, Path postgres, Path patroni, P
         return folders("tracing").get("SIAGA_TRACING").resolve("all-in-one");
     }
 
+    /** The folder with the jars of the Debezium engine. */
+    public static Path debezium() {
+        return folders("debezium").get("SIAGA_DEBEZIUM");
+    }
+
     /** Holds manifests against policies; {@code tools/install} builds it when asked for it. */
     public static Path conftest() {
         return folders("conftest").get("SIAGA_CONFTEST").resolve("conftest");

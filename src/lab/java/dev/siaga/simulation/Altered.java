@@ -183,7 +183,8 @@ public final class Altered {
                 streams,
                 starts,
                 storage,
-                silence);
+                silence,
+                first.logicalSlots());
     }
 
     /** The old primary's city takes itself for whole, and sees no position by which it could doubt that. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.cloudnativepg.CloudNativePgTraits;
 import dev.siaga.agent.StatusServer.Reply;
+import dev.siaga.rules.failover.slots.SlotSettings;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.ServerSocket;
@@ -34,6 +35,7 @@ public final class Agent {
     private static final Duration WITHOUT_DEADLINE = Duration.ofSeconds(4);
 
     private static final Duration HURRY_BEFORE = Duration.ofSeconds(2);
+    private static final String SET_SLOTS = "POST /slot-settings/";
     private static final int BACKLOG = 1024;
     private static final int USAGE = 2;
 
@@ -43,6 +45,7 @@ public final class Agent {
     private final PermitCheck check;
     private final OperatorCheck operator;
     private final LocalDatabase postgres;
+    private final LocalSlots slots;
 
     /** Patroni reports the state of its PostgreSQL itself, so these two are only for CloudNativePG. */
     private final Optional<ShutdownWatch> shutdown;
@@ -69,10 +72,12 @@ public final class Agent {
             launcher.install();
             shutdown = Optional.of(new ShutdownWatch(engine.data(), processes));
             postgres = new LocalDatabase(engine.socket());
+            slots = new LocalSlots(engine.socket());
             report = Optional.of(new StatusReport(engine, processes, launcher, deadline, postgres));
         } else {
             launcher.installForPatroni();
             postgres = new LocalDatabase(launcher.socket());
+            slots = new LocalSlots(launcher.socket());
             shutdown = Optional.empty();
             report = Optional.empty();
         }
@@ -181,10 +186,17 @@ public final class Agent {
                 case "GET /database" -> answer.set("database", postgres.statusOrStall());
                 case "POST /checkpoint" -> postgres.checkpoint();
                 case "POST /end-consumers" -> postgres.endConsumers();
+                case "GET /slots" -> answer.set("slots", slots.report());
+                case "POST /drop-copied-slots" -> slots.dropInherited(true);
+                case "POST /drop-stale-slots" -> slots.dropInherited(false);
+                case String line
+                when line.startsWith(SET_SLOTS) -> slots.set(SlotSettings.parse(line.substring(SET_SLOTS.length())));
                 default -> {
                     return new Reply(HttpURLConnection.HTTP_NOT_FOUND, "{}");
                 }
             }
+        } catch (IllegalArgumentException _) {
+            return new Reply(HttpURLConnection.HTTP_BAD_REQUEST, "{}");
         } catch (IOException e) {
             answer.put("failure", Objects.toString(e.getMessage(), "PostgreSQL has closed the session"));
         }

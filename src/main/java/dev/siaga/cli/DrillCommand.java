@@ -88,7 +88,7 @@ final class DrillCommand extends EstateCommand implements Callable<Integer> {
     private String move(Cluster cluster, DrillPlan plan, String city) {
         Instant asked = Instant.now();
         FailoverPolicy policy = cluster.named(FailoverPolicy.class, plan.policy());
-        Move move = Move.request(cluster, policy, city, "drill");
+        Move move = Move.request(cluster, policy, city, "drill", false);
         FailoverPolicyStatus now = move.await(cluster, MOVE, told -> output().lines(List.of("  " + Words.plain(told))));
         String text = "%s is primary under epoch %d, %d s after it was asked for"
                 .formatted(

@@ -143,7 +143,13 @@ final class FactFinder {
                 new Facts.Failover(
                         usable.estate().alwaysWaitForFence(),
                         !usable.estate().engine().overwritesSyncStandbyNames(owner.name()),
-                        AgentClient.haveAgents(members)));
+                        AgentClient.haveAgents(members)),
+                Optional.ofNullable(policy.getStatus())
+                        .map(FailoverPolicyStatus::logicalSlots)
+                        .orElse(List.of())
+                        .stream()
+                        .map(slot -> new Facts.LogicalSlot(SlotText.of(slot), slot.problem() == null))
+                        .toList());
     }
 
     static <T> Known<T> known(Supplier<T> question) {

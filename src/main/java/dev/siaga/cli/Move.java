@@ -15,12 +15,14 @@ record Move(String policy, String to, String id) {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
     /** Writes the request down; refuses what makes no sense here. */
-    static Move request(Cluster cluster, FailoverPolicy policy, String to, String who) {
+    static Move request(Cluster cluster, FailoverPolicy policy, String to, String who, boolean acceptSlotLoss) {
         refusal(policy, to).ifPresent(why -> {
             throw new Problem(why);
         });
         String id = who + "-" + Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        cluster.patch(policy, "{\"spec\":{\"switchover\":{\"to\":\"%s\",\"id\":\"%s\"}}}".formatted(to, id));
+        // Null removes what an earlier request has accepted.
+        cluster.patch(policy, """
+                {"spec": {"switchover": {"to": "%s", "id": "%s", "acceptSlotLoss": %s}}}""".formatted(to, id, acceptSlotLoss ? true : null));
         return new Move(policy.getMetadata().getName(), to, id);
     }
 

@@ -17,7 +17,7 @@ final class SlotFacts {
         Set<String> kept = new HashSet<>();
         Set<String> everywhere = new HashSet<>();
         section(config).properties().forEach(slot -> {
-            if (!isLogical(slot.getValue())) {
+            if (!Upkeep.isLogical(slot.getValue())) {
                 kept.add(slot.getKey());
                 if (!slot.getValue().path("cluster_type").asText().equals("primary")) {
                     everywhere.add(slot.getKey());
@@ -34,7 +34,7 @@ final class SlotFacts {
     private static Optional<List<String>> logical(JsonNode config) {
         List<String> permanent = section(config)
                 .propertyStream()
-                .filter(slot -> isLogical(slot.getValue()))
+                .filter(slot -> Upkeep.isLogical(slot.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
@@ -43,13 +43,6 @@ final class SlotFacts {
                         || config.at("/postgresql/parameters/wal_level")
                                 .asText()
                                 .equals("logical"));
-    }
-
-    /** Patroni takes a slot with a database and a plugin for a logical one. */
-    private static boolean isLogical(JsonNode slot) {
-        return slot.path("type")
-                .asText(slot.has("database") ? "logical" : "physical")
-                .equals("logical");
     }
 
     private static JsonNode section(JsonNode config) {

@@ -76,6 +76,10 @@ final class StatusText {
                 .flatMap(List::stream)
                 .forEach(reason -> lines.add("  " + Words.plain(reason)));
         lines.addAll(CommitText.of(status, now));
+        Stream.ofNullable(status.logicalSlots()).flatMap(List::stream).forEach(slot -> {
+            String text = Words.plain(SlotText.of(slot));
+            lines.add("  " + (slot.problem() == null ? text : Words.warning(text)));
+        });
         Optional.ofNullable(status.lastDecision())
                 .ifPresent(decision -> lines.add("  %s: %s (for %s)"
                         .formatted(

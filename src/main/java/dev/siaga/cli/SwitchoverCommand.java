@@ -21,13 +21,18 @@ final class SwitchoverCommand extends EstateCommand implements Callable<Integer>
     @Option(names = "--no-wait", description = "Ask for it, and don't wait until it is done.")
     private boolean noWait;
 
+    @Option(
+            names = "--accept-slot-loss",
+            description = "Don't wait for logical replication slots that would be lost with unread changes.")
+    private boolean acceptSlotLoss;
+
     @Override
     public Integer call() {
         return connection().wherePrimary(estate(), this::move);
     }
 
     private int move(Cluster cluster) {
-        Move move = Move.request(cluster, cluster.meant(FailoverPolicy.class, estate()), to, "kubectl");
+        Move move = Move.request(cluster, cluster.meant(FailoverPolicy.class, estate()), to, "kubectl", acceptSlotLoss);
         output().lines(List.of("asked for %s to be primary (id %s)".formatted(to, move.id())));
         if (noWait) {
             return 0;

@@ -16,6 +16,7 @@ import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.watch.Costs;
 import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Ways;
+import dev.siaga.rules.words.SlotCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,7 @@ public final class CityHealth implements EstateView.Health {
     private volatile Optional<Maker> maker = Optional.empty();
     private volatile List<String> stalled = List.of();
     private volatile Optional<Lsn> walFrom = Optional.empty();
+    private volatile Optional<SlotCopies> slotCopies = Optional.empty();
     private volatile Optional<Boolean> witnessAnswers = Optional.empty();
 
     @Override
@@ -184,6 +186,10 @@ public final class CityHealth implements EstateView.Health {
         walFrom = from;
     }
 
+    public void copiedSlots(Optional<SlotCopies> ofLeader) {
+        slotCopies = ofLeader;
+    }
+
     public void reporting(Optional<Finding> seen) {
         reporting = seen;
     }
@@ -220,7 +226,8 @@ public final class CityHealth implements EstateView.Health {
                 Ways.UNKNOWN,
                 costs,
                 walFrom.map(Lsn::bytes),
-                false);
+                false,
+                slotCopies);
     }
 
     @Override

@@ -126,7 +126,8 @@ public final class EstateMapping {
         Optional<String> done = Optional.ofNullable(policy.getStatus()).map(FailoverPolicyStatus::switchoverId);
         return Optional.ofNullable(policy.getSpec().switchover())
                 .filter(s -> done.filter(s.id()::equals).isEmpty())
-                .map(s -> new Estate.SwitchoverRequest(new City(s.to()), s.id()));
+                .map(s -> new Estate.SwitchoverRequest(
+                        new City(s.to()), s.id(), Boolean.TRUE.equals(s.acceptSlotLoss())));
     }
 
     private static Estate estate(FailoverPolicy policy, Map<String, CityClusterSpec> clusters, City self) {

@@ -472,6 +472,7 @@ public final class EstateState implements EstateView {
                 replication.streams(observation(), quorum.holderLost(peers)),
                 members.starts().starts(observation()),
                 health.storage().known(),
-                quorum.silence(estate().others(self)));
+                quorum.silence(estate().others(self)),
+                reading().slots());
     }
 }

@@ -3,6 +3,7 @@ package dev.siaga.estate;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.LogicalSlots;
 import dev.siaga.rules.failover.model.Outage;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.failover.model.Quorum;
@@ -32,6 +33,7 @@ public record QuorumReading(
         Map<City, CityFindings> findings,
         List<PrimaryChange> moves,
         List<Outage> outages,
+        LogicalSlots slots,
         Optional<String> unreadable) {
     public static final QuorumReading EMPTY = new QuorumReading(
             Optional.empty(),
@@ -44,6 +46,7 @@ public record QuorumReading(
             Map.of(),
             List.of(),
             List.of(),
+            LogicalSlots.NONE,
             Optional.empty());
 
     /** What began an epoch. */

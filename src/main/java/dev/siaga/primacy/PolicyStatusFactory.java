@@ -76,6 +76,7 @@ final class PolicyStatusFactory {
                 null,
                 before.map(FailoverPolicyStatus::copies).orElse(null),
                 null,
+                null,
                 why.apply(conditions));
     }
 
@@ -121,6 +122,7 @@ final class PolicyStatusFactory {
                 DiscardStatus.pending(s, decision).orElse(null),
                 DiscardStatus.copies(estate).orElse(null),
                 Availabilities.summary(estate, s, elsewhere.listed(), elsewhere.unknownIn(s)),
+                SlotStatus.of(s.logicalSlots(), s.estate().cities().size() - 1).orElse(null),
                 Stream.of(
                                 conditions.stream(),
                                 ReplicationStatus.condition(known, replication, s).stream(),

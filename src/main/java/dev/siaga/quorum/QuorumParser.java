@@ -8,6 +8,7 @@ import dev.siaga.quorum.QuorumDocuments.EpochDocument;
 import dev.siaga.quorum.QuorumDocuments.HolderDocument;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.LogicalSlots;
 import dev.siaga.rules.failover.model.Outage;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.failover.model.Quorum;
@@ -36,6 +37,7 @@ public final class QuorumParser {
     private final Memory<Told> cities = new Memory<>(QuorumParser::told);
     private final Memory<PrimaryChange> moves = new Memory<>(QuorumDocuments::move);
     private final Memory<List<Outage>> outageLists = new Memory<>(text -> Optional.of(OutagesDocument.read(text)));
+    private final Memory<LogicalSlots> slotRecords = new Memory<>(QuorumParser::slots);
     private List<KeyValue> lastPairs = List.of();
     private QuorumReading lastReading = QuorumReading.EMPTY;
 
@@ -55,6 +57,7 @@ public final class QuorumParser {
             cities.forgetUnread();
             moves.forgetUnread();
             outageLists.forgetUnread();
+            slotRecords.forgetUnread();
         }
         return lastReading;
     }
@@ -79,6 +82,7 @@ public final class QuorumParser {
         Map<City, CityFindings> findings = new HashMap<>();
         TreeMap<Long, PrimaryChange> byEpoch = new TreeMap<>();
         List<Outage> outages = List.of();
+        LogicalSlots slots = LogicalSlots.NONE;
         for (KeyValue pair : pairs) {
             if (!pair.key().startsWith(prefix)) {
                 continue;
@@ -108,6 +112,8 @@ public final class QuorumParser {
                 }
             } else if (name.equals(OutagesDocument.NAME)) {
                 outages = outageLists.of(pair).orElseThrow();
+            } else if (name.equals(SlotsDocument.NAME)) {
+                slots = slotRecords.of(pair).orElse(LogicalSlots.NONE);
             } else if (name.startsWith("moves/")) {
                 moves.of(pair).ifPresent(move -> {
                     if (isOf(move.epoch(), name)) {
@@ -132,6 +138,7 @@ public final class QuorumParser {
                 findings,
                 latest.reversed(),
                 outages,
+                slots,
                 unreadable);
     }
 
@@ -150,6 +157,10 @@ public final class QuorumParser {
         return text.length() > EstateParts.LONGEST_DOCUMENT
                 ? Optional.empty()
                 : parsed(text, EpochDocument.class, EpochDocument::parse);
+    }
+
+    static Optional<LogicalSlots> slots(String text) {
+        return parsed(text, SlotsDocument.class, SlotsDocument::parse);
     }
 
     private static Optional<Told> told(String text) {

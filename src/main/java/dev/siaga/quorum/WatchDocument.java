@@ -7,6 +7,7 @@ import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Reason;
 import dev.siaga.rules.watch.Ways;
 import dev.siaga.rules.words.City;
+import dev.siaga.rules.words.SlotCopies;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -14,7 +15,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** What a city's operator found there, as its beacon tells it. */
@@ -32,9 +35,10 @@ record WatchDocument(
         Map<String, Long> wayMicros,
         CostDocument costs,
         Long walFrom,
-        Boolean paused) {
+        Boolean paused,
+        CopiesDocument slotCopies) {
     static final WatchDocument NONE =
-            new WatchDocument(null, null, null, null, null, null, null, null, null, null, null);
+            new WatchDocument(null, null, null, null, null, null, null, null, null, null, null, null);
 
     CityFindings parse() {
         return new CityFindings(
@@ -47,7 +51,8 @@ record WatchDocument(
                 ways(),
                 Optional.ofNullable(costs).map(CostDocument::parse),
                 Optional.ofNullable(walFrom).filter(bytes -> bytes >= 0),
-                Boolean.TRUE.equals(paused));
+                Boolean.TRUE.equals(paused),
+                Optional.ofNullable(slotCopies).map(CopiesDocument::parse));
     }
 
     List<String> weaknesses() {
@@ -66,7 +71,8 @@ record WatchDocument(
                 document(found.ways()),
                 found.costs().map(CostDocument::of).orElse(null),
                 found.walFrom().orElse(null),
-                found.paused() ? Boolean.TRUE : null);
+                found.paused() ? Boolean.TRUE : null,
+                found.slotCopies().map(CopiesDocument::of).orElse(null));
     }
 
     private Ways ways() {
@@ -107,6 +113,19 @@ record WatchDocument(
                             .findFirst()
                             .orElse(Reason.NOT_MEASURED),
                     Optional.ofNullable(message).orElse(""));
+        }
+    }
+
+    @RegisterForReflection
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record CopiesDocument(String member, List<String> names) {
+        static CopiesDocument of(SlotCopies copies) {
+            return new CopiesDocument(
+                    copies.member(), copies.names().stream().sorted().toList());
+        }
+
+        SlotCopies parse() {
+            return new SlotCopies(Objects.requireNonNull(member, "member"), Set.copyOf(names));
         }
     }
 }

@@ -64,6 +64,7 @@ public final class NamesStatus {
                 status.discard(),
                 status.copies(),
                 status.summary(),
+                status.logicalSlots(),
                 Stream.concat(status.conditions().stream(), Stream.of(told)).toList());
     }
 

@@ -11,6 +11,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.adapter.prometheus.QueriesIT",
             "dev.siaga.slo.RecordedReaderIT",
             "dev.siaga.agent.LocalDatabaseIT",
+            "dev.siaga.agent.LocalSlotsIT",
             "dev.siaga.agent.ShutdownWatchIT",
             "dev.siaga.agent.PostgresLauncherIT",
             "dev.siaga.pooler.PoolerPodIT",

@@ -87,6 +87,18 @@ class EarlierDocumentsTest {
     }
 
     @Test
+    void the_record_of_logical_slots_is_read_whole_and_is_no_move() {
+        String text = stored(Path.of("src/test/resources/compat/quorum-slots"), "logical-slots")
+                .strip();
+
+        QuorumReading read = reading(Map.of(SlotsDocument.NAME, text));
+
+        assertEquals(List.of(BANDUNG), read.slots().slots().getLast().survivesIn());
+        assertEquals(text, QuorumDocuments.write(SlotsDocument.of(read.slots())));
+        assertEquals(List.of(), read.moves());
+    }
+
+    @Test
     void the_documents_of_40ce7b8d_mean_the_same() {
         Map<String, String> documents = new TreeMap<>(Map.of(OutagesDocument.NAME, stored(WITH_OUTAGES, "outages")));
         KEYS.forEach((name, key) -> documents.put(key, stored(WITH_OUTAGES, name)));

@@ -231,9 +231,13 @@ public final class Judges implements AutoCloseable {
     }
 
     Process launch(City city, String name, Class<?> main, String... arguments) throws IOException {
+        return launch(city, name, JavaProgram.withoutQuarkus(main.getName(), "48m"), arguments);
+    }
+
+    Process launch(City city, String name, List<String> program, String... arguments) throws IOException {
         // A session of its own: who measures must not wait behind whom it measures.
         var command = new ArrayList<>(List.of("setsid"));
-        command.addAll(JavaProgram.withoutQuarkus(main.getName(), "48m"));
+        command.addAll(program);
         command.addAll(List.of(arguments));
         var log = output(city, name).toFile();
         var process = new ProcessBuilder(databases.lab().city(city.name()).fromInside(command))

@@ -82,6 +82,11 @@ public final class Policies {
         change(move(to, id));
     }
 
+    void askToMoveWithSlotLoss(City to, String id) {
+        change("""
+                {"spec": {"switchover": {"to": "%s", "id": "%s", "acceptSlotLoss": true}}}""".formatted(to, id));
+    }
+
     void withdrawMove() {
         change(NO_MOVE);
     }

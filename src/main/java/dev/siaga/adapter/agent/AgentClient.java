@@ -7,6 +7,8 @@ import dev.siaga.adapter.wire.KeptClients;
 import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.adapter.wire.Reach;
 import dev.siaga.adapter.wire.RestClients;
+import dev.siaga.rules.failover.slots.SlotReport;
+import dev.siaga.rules.failover.slots.SlotSettings;
 import io.fabric8.kubernetes.api.model.Pod;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
@@ -62,6 +64,27 @@ public class AgentClient {
     /** From now on the agent ends each logical walsender, until the shutdown or for {@link AgentStatus#ENDS_CONSUMERS_FOR}. */
     public void endConsumers(Pod pod) throws IOException {
         send(pod, AgentApi::post, "/end-consumers", TIMEOUT);
+    }
+
+    public SlotReport slots(Pod pod) throws IOException {
+        return ask(
+                pod,
+                "/slots",
+                answer -> SlotAnswer.parse(answer.object("slots").orElseThrow(() -> new MalformedAnswer("no slots"))));
+    }
+
+    public void set(Pod pod, SlotSettings settings) throws IOException {
+        send(pod, AgentApi::post, "/slot-settings/" + settings.text(), TIMEOUT);
+    }
+
+    /** Has a primary drop the failover slots that it had copied as a standby, and end their consumers. */
+    public void dropCopiedSlots(Pod pod) throws IOException {
+        send(pod, AgentApi::post, "/drop-copied-slots", TIMEOUT);
+    }
+
+    /** Has a standby drop the failover slots that were made while it was primary. */
+    public void dropStaleSlots(Pod pod) throws IOException {
+        send(pod, AgentApi::post, "/drop-stale-slots", TIMEOUT);
     }
 
     public static boolean hasAgent(Pod pod) {

@@ -48,6 +48,15 @@ public record Upkeep(ObjectNode document) {
         new TreeSet<>(slots)
                 .forEach(slot -> change(configuration.path(section).path(slot))
                         .ifPresent(change -> document.withObject("/" + section).set(slot, change)));
+        // A promotion would make them again at another position, and their consumers would skip changes without an
+        // error.
+        if (standby.isObject()) {
+            configuration
+                    .path(section)
+                    .propertyStream()
+                    .filter(slot -> isLogical(slot.getValue()))
+                    .forEach(slot -> document.withObject("/" + section).putNull(slot.getKey()));
+        }
         // Percona's and Crunchy's operators turn slots off unless they are told otherwise.
         if (!slots.isEmpty()
                 && !configuration.path("postgresql").path("use_slots").asBoolean(true)) {
@@ -85,9 +94,15 @@ public record Upkeep(ObjectNode document) {
         if (!slot.isObject()) {
             return Optional.of(wanted.put(TYPE, PHYSICAL));
         }
-        boolean physical = slot.path(TYPE)
+        return !isLogical(slot) && !slot.path(CLUSTER).asText().equals(PRIMARY)
+                ? Optional.of(wanted)
+                : Optional.empty();
+    }
+
+    /** Patroni takes a slot with a database and a plugin for a logical one. */
+    public static boolean isLogical(JsonNode slot) {
+        return !slot.path(TYPE)
                 .asText(slot.has("plugin") ? "logical" : PHYSICAL)
                 .equals(PHYSICAL);
-        return physical && !slot.path(CLUSTER).asText().equals(PRIMARY) ? Optional.of(wanted) : Optional.empty();
     }
 }

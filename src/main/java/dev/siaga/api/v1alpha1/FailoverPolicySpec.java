@@ -310,5 +310,9 @@ public record FailoverPolicySpec(
             @Size(min = 1, max = 63)
             @JsonPropertyDescription(
                     "Any text that is new for each request: a request with a known id is not repeated.")
-            String id) {}
+            String id,
+
+            @JsonPropertyDescription(
+                    "Whether to go on although logical replication slots are lost whose consumers have unread changes. Left out: the switchover waits.")
+            Boolean acceptSlotLoss) {}
 }

@@ -14,6 +14,12 @@ final class DatabaseChecks {
                 .toList();
     }
 
+    static Finding survival(Facts.LogicalSlot slot) {
+        return slot.survives()
+                ? Finding.good("logical slots", slot.text())
+                : Finding.advice("logical slots", slot.text(), "see docs/change-capture.md");
+    }
+
     /** PostgreSQL 18 refuses a physical slot that has lost its WAL, and earlier Patronis keep such a slot. */
     private static Optional<Finding> lostSlot(Facts facts) {
         String check = "Patroni's version";
@@ -39,18 +45,20 @@ final class DatabaseChecks {
                                         "Patroni didn't report the version of PostgreSQL through the API server's proxy. PostgreSQL 18 needs Patroni 4.1.4 or newer")));
     }
 
+    /** With agents, the status lists the slots that exist. */
     private static Optional<Finding> logicalSlots(Facts facts) {
         return facts.settings() instanceof Known.Seen<Facts.Settings>(Facts.Settings settings)
                 ? settings.slots()
                         .logical()
-                        .map(
-                                permanent -> Finding.advice(
-                                        "logical slots",
-                                        permanent.isEmpty()
-                                                ? "wal_level is logical. If a consumer such as Debezium has a slot, that slot is missing after the primary has moved to another city"
-                                                : "when the primary moves to another city, Patroni makes the slots %s again at the new position: their consumers miss the unread changes without an error"
-                                                        .formatted(Doctor.some(permanent)),
-                                        "let each consumer take a new snapshot after each failover or switchover: see docs/replication.md#logical-replication"))
+                        .filter(permanent ->
+                                !permanent.isEmpty() || !facts.failover().agents())
+                        .map(permanent -> Finding.advice(
+                                "logical slots",
+                                permanent.isEmpty()
+                                        ? "wal_level is logical. Without the fencing agent, a consumer's slot is missing after the primary has moved to another city"
+                                        : "Patroni would make the slots %s again at another position in a promoted city, so Siaga removes them from a standby city's configuration"
+                                                .formatted(Doctor.some(permanent)),
+                                "use failover slots instead, with the fencing agent: see docs/change-capture.md"))
                 : Optional.empty();
     }
 

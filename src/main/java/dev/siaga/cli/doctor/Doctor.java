@@ -35,6 +35,9 @@ public final class Doctor {
                                 .map(cluster -> ofCloudNativePg(cluster, facts))
                                 .orElseGet(() -> ofPatroni(facts)),
                         List.of(OutageCheck.of(facts)),
+                        facts.logicalSlots().stream()
+                                .map(DatabaseChecks::survival)
+                                .toList(),
                         NameChecks.of(facts, others),
                         facts.members()
                                 .judged(

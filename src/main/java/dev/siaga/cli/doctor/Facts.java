@@ -45,7 +45,11 @@ public record Facts(
         List<String> placeholders,
         Optional<Estate.Commits> ofTwoCities,
         Optional<Known<CloudNativePg>> cloudNativePg,
-        Failover failover) {
+        Failover failover,
+        List<LogicalSlot> logicalSlots) {
+    /** @param survives whether it would in every other city */
+    public record LogicalSlot(String text, boolean survives) {}
+
     /**
      * @param canBeSynchronous false where the database's operator would undo synchronous replication
      * @param agents whether every member's Pod has the fencing agent

@@ -4,6 +4,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateView;
 import dev.siaga.incident.desk.CauseReporter;
 import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.LogicalSlots;
 import dev.siaga.rules.failover.model.Loss;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.incident.Affected;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Declares an incident for each failover that ended in this city, and tells it what the old primary brings back. Off the path of decisions: an API
@@ -71,7 +73,8 @@ public class FailoverIncidents {
                 .heldBy(estate.self())
                 .flatMap(held -> estate.reading().move(held.epoch()))
                 .filter(move -> move.completedAt().isEmpty());
-        if (moves.equals(before) && waiting.isEmpty()) {
+        List<LogicalSlots.Lost> lostSlots = estate.reading().slots().lost();
+        if (moves.equals(before) && waiting.isEmpty() && lostSlots.isEmpty()) {
             return;
         }
         forget(estate.key(), before, moves);
@@ -88,7 +91,9 @@ public class FailoverIncidents {
                             () -> causeOf.apply(move).ifPresent(cause -> reporter.declare(namespace, cause)));
         }
         for (PrimaryChange move : moves) {
-            observation(estate.self(), move)
+            // Only the latest text of an incident is retried, so it has both.
+            Stream.concat(observation(estate.self(), move).stream(), LostSlots.of(move, moves, lostSlots).stream())
+                    .reduce((first, second) -> first + ". " + second)
                     .ifPresent(text -> reporter.observe(namespace, causeKey(estate.key(), move), text, now));
         }
     }

@@ -1,5 +1,6 @@
 package dev.siaga.rules.watch;
 
+import dev.siaga.rules.words.SlotCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param costs what a day costs there
  * @param walFrom from which position on its primary keeps WAL; told only while another city is behind
  * @param paused whether its policy is paused
+ * @param slotCopies the copies of logical slots that its standby leader has
  */
 public record CityFindings(
         Optional<Finding> load,
@@ -26,7 +28,8 @@ public record CityFindings(
         Ways ways,
         Optional<Costs> costs,
         Optional<Long> walFrom,
-        boolean paused) {
+        boolean paused,
+        Optional<SlotCopies> slotCopies) {
     /** Nothing was asked, or nothing answered yet. */
     public static final CityFindings NONE = new CityFindings(
             Optional.empty(),
@@ -38,7 +41,8 @@ public record CityFindings(
             Ways.UNKNOWN,
             Optional.empty(),
             Optional.empty(),
-            false);
+            false,
+            Optional.empty());
 
     /** What makes the estate weaker while its writes are safe. */
     public List<String> degraded() {
@@ -58,11 +62,12 @@ public record CityFindings(
 
     /** The same with what is seen of the streams, and of the ways that they take. */
     public CityFindings streams(Optional<Boolean> now, Ways seen) {
-        return new CityFindings(load, latency, backup, reporting, now, maker, seen, costs, walFrom, paused);
+        return new CityFindings(load, latency, backup, reporting, now, maker, seen, costs, walFrom, paused, slotCopies);
     }
 
     /** The same, of a city whose policy is paused or not. */
     public CityFindings paused(boolean is) {
-        return new CityFindings(load, latency, backup, reporting, streaming, maker, ways, costs, walFrom, is);
+        return new CityFindings(
+                load, latency, backup, reporting, streaming, maker, ways, costs, walFrom, is, slotCopies);
     }
 }

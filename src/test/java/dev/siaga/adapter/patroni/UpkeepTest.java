@@ -35,6 +35,7 @@ class UpkeepTest {
             quoteCharacter = '"',
             value = {
                 "{} | {'slots':{'a':{'cluster_type':'primary','type':'physical'}}}",
+                "{'standby_cluster':{},'slots':{'a':{'cluster_type':'primary'},'b':{'database':'d','plugin':'p'}}} | {'slots':{'b':null}}",
                 "{'slots':null} | {'slots':{'a':{'cluster_type':'primary','type':'physical'}}}",
                 "{'slots':{'a':null}} | {'slots':{'a':{'cluster_type':'primary','type':'physical'}}}",
                 "{'slots':{'a':{}}} | {'slots':{'a':{'cluster_type':'primary'}}}",

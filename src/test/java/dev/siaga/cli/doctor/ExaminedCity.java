@@ -94,7 +94,8 @@ abstract class ExaminedCity {
                 placeholders,
                 Optional.empty(),
                 Optional.empty(),
-                failover);
+                failover,
+                List.of());
     }
 
     static Facts.Commits commits(String... silent) {

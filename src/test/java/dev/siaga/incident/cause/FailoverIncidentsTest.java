@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateKey;
 import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.LogicalSlots;
 import dev.siaga.rules.failover.model.Loss;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.incident.Affected;
@@ -234,6 +235,24 @@ class FailoverIncidentsTest {
 
     private static Loss unknown(long atLeast) {
         return new Loss.Unknown(atLeast, OptionalLong.empty(), Optional.empty());
+    }
+
+    @Test
+    void the_slots_that_a_failover_has_lost_are_named_with_what_their_consumers_may_have_read() {
+        PrimaryChange lossy = move("jakarta", "HolderLost", 17.24, unknown(120));
+        PrimaryChange whole = move("jakarta", "HolderLost", 17.24, new Loss.Known(0));
+        List<LogicalSlots.Lost> lost = List.of(
+                new LogicalSlots.Lost("earlier", 4, NOON.minusSeconds(60)),
+                new LogicalSlots.Lost("debezium", 5, NOON.plusSeconds(20)));
+
+        assertEquals(
+                Optional.of(
+                        "These logical slots were lost, so their consumers need a new snapshot: debezium. Each of them may have read transactions that were lost"),
+                LostSlots.of(lossy, List.of(lossy), lost));
+        assertTrue(LostSlots.of(whole, List.of(whole), lost)
+                .orElseThrow()
+                .endsWith("None of them has read a lost transaction"));
+        assertEquals(Optional.empty(), LostSlots.of(lossy, List.of(lossy), lost.subList(0, 1)));
     }
 
     private static PrimaryChange move(String from, String reason, double took, Loss loss) {

@@ -37,7 +37,7 @@ class LaggingConsumerIT extends FaultScenario {
         var to = others().getFirst();
         var primary = running().estate().awaitPrimary();
         try (var _ = consumer(primary, "debezium", "postgres", "lab-superuser")) {
-            running().policies().askToMove(to, "consumed");
+            running().policies().askToMoveWithSlotLoss(to, "consumed");
             running().awaitWhole(to, PATIENCE);
             running().awaitWrites(City.ALL, PATIENCE);
         }
@@ -57,7 +57,7 @@ class LaggingConsumerIT extends FaultScenario {
             String sender =
                     Superuser.ask(primary, "SELECT pid FROM pg_stat_replication WHERE application_name = 'debezium'");
             lab().runInPod(old().name(), Estate.NAMESPACE, primary.pod(), "kill -STOP " + sender);
-            running().policies().askToMove(others().getFirst(), "held-up");
+            running().policies().askToMoveWithSlotLoss(others().getFirst(), "held-up");
             running().until("a new epoch", PATIENCE, () -> running().policies().epoch() > epochBefore());
             running().awaitWrites(City.ALL, PATIENCE);
         }

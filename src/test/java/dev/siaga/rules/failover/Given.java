@@ -13,6 +13,7 @@ import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.LogicalSlots;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
@@ -75,6 +76,7 @@ public final class Given {
     private Estate.Failback failback = Estate.Failback.MANUAL;
     private City preferred = JAKARTA;
     private Optional<Estate.SwitchoverRequest> switchover = Optional.empty();
+    private LogicalSlots logicalSlots = LogicalSlots.NONE;
     private OptionalLong recoveryPointBytes = OptionalLong.empty();
     private Estate.OnRpoBreach onRpoBreach = Estate.OnRpoBreach.HOLD;
     private Estate.OnServicesDown onServicesDown = Estate.OnServicesDown.READ_ONLY;
@@ -394,7 +396,18 @@ public final class Given {
                 Streams.UNKNOWN,
                 new StartHistory(Optional.empty(), List.of(), Set.of(), Set.of(), Optional.empty(), startingFor),
                 storage(Storage.Inspection.of(Storage.Copy.ASSURED)),
-                QuorumSilence.NONE);
+                QuorumSilence.NONE,
+                logicalSlots);
+    }
+
+    public Given logicalSlots(LogicalSlots recorded) {
+        logicalSlots = recorded;
+        return this;
+    }
+
+    public Given switchoverWithSlotLoss(City to, String id) {
+        switchover = Optional.of(new Estate.SwitchoverRequest(to, id, true));
+        return this;
     }
 
     public FailoverDecision decision() {

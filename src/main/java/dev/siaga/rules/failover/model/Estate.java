@@ -74,7 +74,11 @@ public record Estate(
     }
 
     /** A move that a human asked for; honoured once for an id. */
-    public record SwitchoverRequest(City to, String id) {}
+    public record SwitchoverRequest(City to, String id, boolean acceptSlotLoss) {
+        public SwitchoverRequest(City to, String id) {
+            this(to, id, false);
+        }
+    }
 
     /**
      * How long its city may be without a running primary after so many short reigns in a row. Where commits wait for other cities, Patroni may give the lead to no other

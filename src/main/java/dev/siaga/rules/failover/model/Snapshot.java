@@ -28,7 +28,8 @@ public record Snapshot(
         Streams streams,
         StartHistory starts,
         Storage storage,
-        QuorumSilence silence) {
+        QuorumSilence silence,
+        LogicalSlots logicalSlots) {
     /** Of a replica that knows nothing of streams, starts and storage. */
     public Snapshot(
             City self,
@@ -57,7 +58,8 @@ public record Snapshot(
                 Streams.UNKNOWN,
                 StartHistory.UNKNOWN,
                 Storage.UNKNOWN,
-                QuorumSilence.NONE);
+                QuorumSilence.NONE,
+                LogicalSlots.NONE);
     }
 
     /**

@@ -59,8 +59,10 @@ public final class Switchover {
 
     private static FailoverDecision begin(
             Snapshot s, Quorum.Reachable q, EpochRecord record, Estate.SwitchoverRequest request) {
-        Optional<String> obstacle =
-                SwitchoverPreconditions.of(s, q, record, request.to()).or(() -> SwitchoverPreconditions.consumers(s));
+        Optional<String> obstacle = SwitchoverPreconditions.of(s, q, record, request.to())
+                .or(() -> SwitchoverPreconditions.consumers(s))
+                .or(() ->
+                        SwitchoverPreconditions.slots(s, record, request.to()).filter(_ -> !request.acceptSlotLoss()));
         if (obstacle.isPresent()) {
             // Meanwhile commits wait for whom they wait without a move.
             return SyncStandbySelection.serving(s, q, record)
@@ -96,7 +98,8 @@ public final class Switchover {
                 && !coolingDown(s, record)
                 && AlertLevel.of(s).level() == SiagaLevel.NORMAL
                 && SwitchoverPreconditions.of(s, q, record, estate.preferred()).isEmpty()
-                && SwitchoverPreconditions.consumers(s).isEmpty();
+                && SwitchoverPreconditions.consumers(s).isEmpty()
+                && SwitchoverPreconditions.slots(s, record, estate.preferred()).isEmpty();
         return due ? Optional.of(new Estate.SwitchoverRequest(estate.preferred(), id)) : Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package dev.siaga.rules.failover.switchover;
 import dev.siaga.rules.failover.eligibility.CandidateRanking;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.LogicalSlots;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
@@ -32,6 +33,21 @@ final class SwitchoverPreconditions {
                                         .limit(MOST_NAMES)
                                         .map("'%.63s'"::formatted)
                                         .collect(Collectors.joining(", "))));
+    }
+
+    /** The first logical slot whose consumer would lose changes. As with consumers, only a switchover that can wait asks this. */
+    static Optional<String> slots(Snapshot s, EpochRecord record, City to) {
+        LogicalSlots recorded = s.logicalSlots();
+        if (!recorded.slots().isEmpty() && recorded.timeline() != record.timeline()) {
+            return Optional.of(
+                    "the logical slots of this primary haven't been polled yet: check its fencing agent, or use --accept-slot-loss");
+        }
+        return recorded.slots().stream()
+                .filter(slot -> !slot.survivesIn().contains(to) && !slot.readToEnd())
+                .findFirst()
+                .map(slot ->
+                        "the logical slot %s has unread changes, and would be lost (%s): see docs/change-capture.md, or use --accept-slot-loss"
+                                .formatted(slot.name(), slot.why()));
     }
 
     static Optional<String> of(Snapshot s, Quorum.Reachable q, EpochRecord record, City to) {

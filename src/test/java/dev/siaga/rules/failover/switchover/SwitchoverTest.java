@@ -14,13 +14,16 @@ import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.LastPrimary;
+import dev.siaga.rules.failover.model.LogicalSlots;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,66 @@ class SwitchoverTest {
                         .heldFor(Duration.ofHours(1))
                         .observation(consumed())
                         .decision());
+    }
+
+    @Test
+    void it_waits_for_a_logical_slot_that_would_be_lost_with_unread_changes() {
+        LogicalSlots elsewhere = slot(1, List.of(Given.SURABAYA), false);
+
+        var hold = assertInstanceOf(
+                FailoverDecision.Hold.class,
+                in(JAKARTA).requested(BANDUNG, "move-1").logicalSlots(elsewhere).decision());
+
+        assertEquals(Reason.SWITCHOVER_WAITS, hold.reason());
+        assertTrue(hold.message().contains("the logical slot debezium"), hold::message);
+        assertInstanceOf(
+                FailoverDecision.Serve.class,
+                in(JAKARTA)
+                        .failingBackTo(BANDUNG)
+                        .heldFor(Duration.ofHours(1))
+                        .logicalSlots(elsewhere)
+                        .decision());
+        assertInstanceOf(
+                FailoverDecision.Hold.class,
+                in(JAKARTA)
+                        .requested(BANDUNG, "move-1")
+                        .logicalSlots(slot(7, List.of(BANDUNG), true))
+                        .decision(),
+                "the record is that of another primary");
+    }
+
+    @Test
+    void a_slot_that_survives_or_is_read_to_its_end_or_whose_loss_is_accepted_holds_nothing_up() {
+        FailoverDecision without = in(JAKARTA).requested(BANDUNG, "move-1").decision();
+
+        assertEquals(
+                without,
+                in(JAKARTA)
+                        .requested(BANDUNG, "move-1")
+                        .logicalSlots(slot(1, List.of(BANDUNG), false))
+                        .decision());
+        assertEquals(
+                without,
+                in(JAKARTA)
+                        .requested(BANDUNG, "move-1")
+                        .logicalSlots(slot(1, List.of(), true))
+                        .decision());
+        assertEquals(
+                without,
+                in(JAKARTA)
+                        .switchoverWithSlotLoss(BANDUNG, "move-1")
+                        .logicalSlots(slot(1, List.of(), false))
+                        .decision());
+    }
+
+    private static LogicalSlots slot(long timeline, List<City> survivesIn, boolean readToEnd) {
+        return new LogicalSlots(
+                1,
+                "member-0",
+                timeline,
+                Map.of(),
+                List.of(new LogicalSlots.Slot("debezium", "orders", Optional.empty(), survivesIn, readToEnd)),
+                List.of());
     }
 
     private static Observation consumed() {

@@ -1,0 +1,2 @@
+/** How logical replication slots follow the primary. */
+package dev.siaga.rules.failover.slots;

@@ -1,0 +1,2 @@
+/** Lets logical replication slots follow the primary, through the members' agents. */
+package dev.siaga.slots;
