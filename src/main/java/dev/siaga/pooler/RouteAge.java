@@ -1,6 +1,5 @@
 package dev.siaga.pooler;
 
-import dev.siaga.rules.words.City;
 import dev.siaga.traffic.WriterRoute;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,18 +10,29 @@ final class RouteAge {
     /** By default, kube-proxy applies changes at most once a second. */
     private static final Duration NODES_FOLLOW = Duration.ofMillis(1500);
 
-    private Optional<City> city = Optional.empty();
+    private Optional<WriterRoute.To> known = Optional.empty();
     private Instant since = Instant.EPOCH;
 
     void saw(WriterRoute route, Instant now) {
-        Optional<City> next = route instanceof WriterRoute.To to ? Optional.of(to.city()) : Optional.empty();
-        if (!next.equals(city)) {
-            city = next;
-            since = now;
+        switch (route) {
+            case WriterRoute.Unknown _ -> {} // the Service leads where it led
+            case WriterRoute.Closed _ -> known = Optional.empty();
+            case WriterRoute.To to -> {
+                if (known.filter(last -> sameAddress(last, to)).isEmpty()) {
+                    since = now;
+                }
+                known = Optional.of(to);
+            }
         }
     }
 
     boolean onAllNodes(Instant now) {
-        return city.isPresent() && Duration.between(since, now).abs().compareTo(NODES_FOLLOW) >= 0;
+        return known.isPresent() && Duration.between(since, now).abs().compareTo(NODES_FOLLOW) >= 0;
+    }
+
+    private static boolean sameAddress(WriterRoute.To last, WriterRoute.To next) {
+        return last.equals(next)
+                || last.city().equals(next.city())
+                        && (last.member().isEmpty() || next.member().isEmpty());
     }
 }

@@ -57,15 +57,17 @@ public class TrafficSlices {
                 && estate.reading().holder().isEmpty()) {
             return Optional.empty(); // nobody would open again what is closed now
         }
-        List<Address> next = next(estate, seen);
+        Optional<City> target = NextPrimary.target(seen);
+        City nextCity = target.or(() -> NextPrimary.elsewhere(seen)).orElse(estate.self());
+        Optional<Member.Running> member =
+                target.isPresent() ? seen.observation().running(Member.Role.STANDBY_LEADER) : NextPrimary.here(seen);
+        List<Address> next = (nextCity.equals(estate.self())
+                        ? member.stream().flatMap(one -> at(estate, one))
+                        : upstream(estate, nextCity))
+                .toList();
         if (!next.isEmpty()) {
             boolean led = slices.of(estate).lead(entrance(estate, Entrances.WRITERS), next);
-            routed(
-                    estate,
-                    NextPrimary.elsewhere(seen)
-                            .or(() -> Optional.of(estate.self()))
-                            .filter(_ -> led),
-                    NextPrimary.here(seen));
+            routed(estate, Optional.of(nextCity).filter(_ -> led), member);
             return Optional.empty();
         }
         boolean lost = Writers.refused(seen);
@@ -153,13 +155,6 @@ public class TrafficSlices {
                     .toList();
         }
         return upstream(estate, city).toList();
-    }
-
-    private List<Address> next(EstateView estate, Snapshot seen) {
-        return Stream.concat(
-                        NextPrimary.here(seen).stream().flatMap(member -> at(estate, member)),
-                        NextPrimary.elsewhere(seen).stream().flatMap(city -> upstream(estate, city)))
-                .toList();
     }
 
     private static Stream<Address> upstream(EstateView estate, City city) {

@@ -30,6 +30,15 @@ class RouteAgeTest {
         assertFalse(at(10_000, to("jakarta", "db-0")));
     }
 
+    @Test
+    void a_moment_without_a_known_primary_changes_nothing_but_another_member_does() {
+        at(0, to("bandung", "db-0"));
+        at(1_000, new WriterRoute.Unknown());
+
+        assertTrue(at(1_500, to("bandung", "db-0")));
+        assertFalse(at(2_000, to("bandung", "db-1")));
+    }
+
     private boolean at(long millis, WriterRoute route) {
         age.saw(route, Instant.ofEpochMilli(millis));
         return age.onAllNodes(Instant.ofEpochMilli(millis));

@@ -1,10 +1,12 @@
 package dev.siaga.rules.failover.report;
 
 import dev.siaga.rules.failover.eligibility.SystemIdMismatch;
+import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.switchover.Switchover;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,6 +18,20 @@ import java.util.Optional;
 public final class NextPrimary {
 
     private NextPrimary() {}
+
+    /** The target of a switchover whose old primary has stopped. The Nodes follow the Service while that city is elected. */
+    public static Optional<City> target(Snapshot s) {
+        if (!(s.quorum() instanceof Quorum.Reachable q)) {
+            return Optional.empty();
+        }
+        boolean stopped = q.holds(s.self())
+                ? s.observation().standsBy()
+                        && s.observation().running(Member.Role.PRIMARY).isEmpty()
+                : q.holderLacksPrimary();
+        return q.epoch()
+                .filter(last -> q.holder().isPresent() ? stopped : Switchover.reservesEpoch(q, last))
+                .flatMap(EpochRecord::successor);
+    }
 
     /** Another city that has just won, and doesn't write yet. */
     public static Optional<City> elsewhere(Snapshot s) {

@@ -58,6 +58,28 @@ class NextPrimaryTest {
         assertEquals(Optional.empty(), here(wonBySurabaya(SURABAYA), PROMOTING, PRIMARY));
     }
 
+    @Test
+    void the_target_of_a_switchover_is_next_only_when_the_old_primary_has_stopped() {
+        assertEquals(Optional.empty(), target(in(JAKARTA).handover(BANDUNG, JUST)));
+        assertEquals(
+                Optional.of(BANDUNG),
+                target(in(JAKARTA).handover(BANDUNG, JUST).observation(Given.standbyOf(BANDUNG))));
+        assertEquals(Optional.empty(), target(in(JAKARTA).observation(Given.standbyOf(BANDUNG))));
+
+        assertEquals(Optional.empty(), target(toldByJakarta(Heartbeat.Role.PRIMARY)));
+        assertEquals(Optional.of(BANDUNG), target(toldByJakarta(Heartbeat.Role.STANDBY)));
+        assertEquals(
+                Optional.empty(), target(toldByJakarta(Heartbeat.Role.STANDBY).holderGone(JUST)), "that is a failover");
+    }
+
+    private static Given toldByJakarta(Heartbeat.Role role) {
+        return in(SURABAYA).handover(BANDUNG, JUST).heartbeat(Given.heartbeat(JAKARTA, role, 1000));
+    }
+
+    private static Optional<City> target(Given given) {
+        return NextPrimary.target(given.snapshot());
+    }
+
     private static Given wonBySurabaya(City seenIn) {
         return in(seenIn).holder(SURABAYA, 2).heldFor(JUST);
     }
