@@ -141,5 +141,11 @@ public final class Watched<T extends HasMetadata> {
         public T put(String key, T object) {
             return super.put(key, kept.apply(object));
         }
+
+        /** Otherwise the informer tells the objects of its first list from this store, and so trimmed. */
+        @Override
+        public boolean isFullState() {
+            return false;
+        }
     }
 }
