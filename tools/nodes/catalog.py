@@ -75,7 +75,7 @@ def common() -> list[Image]:
               [Layer(packages=("libc6",), links={"/lib": "usr/lib", "/lib64": "usr/lib64"}),
                programs(*(kubernetes / name for name in ("etcd", "etcdctl", "etcdutl")))], env={"ETCD_UNSAFE_NO_FSYNC": "true"}),
         Image(["ghcr.io/your-organisation/patroni:4.1-pg17"], [*database, accounts(999)], env=database_env()),
-        Image(["ghcr.io/your-organisation/pgbouncer:1.18"], [DEBIAN, Layer(packages=("pgbouncer",))], env={"PATH": DEBIAN_PATH}),
+        Image(["ghcr.io/your-organisation/pgbouncer:1.18"], [DEBIAN, Layer(packages=("pgbouncer",))], user=NOBODY, env={"PATH": DEBIAN_PATH}),
         Image(["lab.invalid/haproxy:lab"], [DEBIAN, Layer(packages=("haproxy",))], ["/usr/sbin/haproxy", "-db", "-f", "/etc/haproxy/haproxy.cfg"], user=NOBODY),
         # Tests read its volumes as this machine's user postgres.
         Image(["ghcr.io/siaga-dev/lab-patroni:lab"],

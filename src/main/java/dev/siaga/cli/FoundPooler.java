@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param labels those of its Pods
  * @param port empty if its container declares none, or several
- * @param ofOperator whether a PostgreSQL operator has made it
+ * @param ofOperator whether a PostgreSQL operator decides where it leads
  */
 record FoundPooler(String name, Map<String, String> labels, Optional<Integer> port, boolean ofOperator) {
     static List<FoundPooler> in(Cluster cluster) {
@@ -51,9 +51,8 @@ record FoundPooler(String name, Map<String, String> labels, Optional<Integer> po
         return named.contains("pgbouncer") && !named.contains("exporter");
     }
 
-    /** By the labels of CloudNativePG, of Zalando's operator, and of Percona's or Crunchy's. */
+    /** By the labels of CloudNativePG and of Zalando's operator. Percona's lets its users name the host. */
     private static boolean isOfOperator(Map<String, String> labels) {
-        return Stream.of("cnpg.io/poolerName", "connection-pooler", "postgres-operator.crunchydata.com/cluster")
-                .anyMatch(labels::containsKey);
+        return Stream.of("cnpg.io/poolerName", "connection-pooler").anyMatch(labels::containsKey);
     }
 }

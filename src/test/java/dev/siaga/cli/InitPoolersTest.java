@@ -61,7 +61,7 @@ class InitPoolersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cnpg.io/poolerName", "connection-pooler", "postgres-operator.crunchydata.com/cluster"})
+    @ValueSource(strings = {"cnpg.io/poolerName", "connection-pooler"})
     void the_pooler_of_a_postgresql_operator_gets_only_a_comment(String label) throws IOException {
         InitPoolers poolers = foundInSample(text -> text.replace(LABEL, label));
 

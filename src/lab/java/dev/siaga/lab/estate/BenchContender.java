@@ -25,7 +25,7 @@ sealed interface BenchContender {
     List<String> route(City city);
 
     /** Puts PgBouncer in front of it in every city, unless it is there. */
-    SamplePooler pooler();
+    LabPooler pooler();
 
     /** Makes it ready to be measured, once it is whole. */
     default void begin() {}
@@ -66,8 +66,8 @@ sealed interface BenchContender {
         }
 
         @Override
-        public SamplePooler pooler() {
-            return SamplePooler.of(running);
+        public LabPooler pooler() {
+            return LabPooler.sample(running);
         }
 
         @Override
@@ -115,7 +115,7 @@ sealed interface BenchContender {
         }
 
         @Override
-        public SamplePooler pooler() {
+        public LabPooler pooler() {
             return estate.pooler();
         }
 

@@ -50,7 +50,7 @@ sealed interface BenchLoad {
 
         @Override
         public Judges start(BenchContender contender, BenchScenario scenario, Path folder) throws IOException {
-            Optional<SamplePooler> pooler =
+            Optional<LabPooler> pooler =
                     scenario == BenchScenario.SWITCHOVER ? Optional.of(contender.pooler()) : Optional.empty();
             var judges = Judges.start(contender.databases(), folder);
             judges.commitsWait(contender.commitsWait());

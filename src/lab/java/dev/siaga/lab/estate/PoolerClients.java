@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The sample's PgBouncer in every city, with pgbench and a JDBC pool that write through it. */
+/** pgbench and a JDBC pool in every city, which write through its PgBouncer. */
 final class PoolerClients {
     private static final String NAME = "pooled";
     private static final int ROWS_PER_SECOND = 10;
@@ -27,10 +27,9 @@ final class PoolerClients {
     private final Lab lab;
 
     /** The clients end with the estate's judges. */
-    PoolerClients(RunningEstate running) throws IOException {
+    PoolerClients(RunningEstate running, LabPooler pooler) throws IOException {
         this.running = running;
         this.lab = running.lab();
-        var pooler = SamplePooler.of(running);
         Pgbench pgbench = PgbenchSetup.pgbench(running.estate());
         pgbench.initialize(running.estate().awaitPrimary().address());
         for (City city : lab.everyCity()) {

@@ -107,7 +107,7 @@ final class StretchedEstate extends Databases {
     }
 
     /** Puts the sample's PgBouncer into every city, with an HAProxy that leads it to the primary. */
-    SamplePooler pooler() {
+    LabPooler pooler() {
         String servers = City.ALL.stream()
                 .flatMap(city -> members(city).stream())
                 .map(member -> "server %s %s".formatted(member.pod(), member.address()))
@@ -118,9 +118,7 @@ final class StretchedEstate extends Databases {
                             HAPROXY.overlay(lab().overlayFolder(city, "haproxy"), Map.of("servers", servers)));
             lab().kubectl(city.name()).run("-n", NAMESPACE, "rollout", "status", "deployment/haproxy", "--timeout=2m");
         });
-        var pooler = new SamplePooler(lab(), NAMESPACE);
-        pooler.deploy();
-        return pooler;
+        return LabPooler.sample(lab(), NAMESPACE);
     }
 
     List<String> memberFiles() {

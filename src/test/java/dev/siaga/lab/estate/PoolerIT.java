@@ -132,7 +132,7 @@ class PoolerIT extends FaultScenario {
 
     private PoolerClients clients() throws IOException {
         if (started.isEmpty()) {
-            started = Optional.of(new PoolerClients(running()));
+            started = Optional.of(new PoolerClients(running(), LabPooler.sample(running())));
         }
         return started.get();
     }
