@@ -29,7 +29,7 @@ spec:
   postgresVersion: {{postgres}}
   extensions: {builtin: {pg_audit: false, pg_stat_monitor: false}} # the lab's PostgreSQL lacks them
   backups: {enabled: false, pgbackrest: {image: unused}}
-  proxy: {pgBouncer: {replicas: 0, image: unused}}
+  proxy: {pgBouncer: {replicas: 0, image: "ghcr.io/your-organisation/pgbouncer:1.18"}}
   secrets: {customRootCATLSSecret: {name: orders-root}}
   users: [{name: postgres}]
   instances:

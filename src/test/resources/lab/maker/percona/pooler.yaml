@@ -3,7 +3,6 @@ spec:
   proxy:
     pgBouncer:
       replicas: 1
-      image: ghcr.io/your-organisation/pgbouncer:1.18
       config:
         databases: {orders: host=orders-rw}
         global:
