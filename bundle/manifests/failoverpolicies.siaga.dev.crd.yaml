@@ -458,6 +458,11 @@ spec:
               switchover:
                 description: "A request for a switchover. Each id is carried out once."
                 properties:
+                  acceptSlotLoss:
+                    description: "Whether to go on although logical replication slots\
+                      \ are lost whose consumers have unread changes. Left out: the\
+                      \ switchover waits."
+                    type: "boolean"
                   id:
                     description: "Any text that is new for each request: a request\
                       \ with a known id is not repeated."
@@ -887,6 +892,32 @@ spec:
               levelSince:
                 description: "Since when the level is what it is (RFC 3339)."
                 type: "string"
+              logicalSlots:
+                description: "The primary's logical replication slots, and those that\
+                  \ were lost lately. The fencing agent reports them."
+                items:
+                  properties:
+                    database:
+                      description: "Its database; absent if it was lost."
+                      type: "string"
+                    name:
+                      description: "Its name in PostgreSQL."
+                      type: "string"
+                    problem:
+                      description: "Why it would not survive in every other city,\
+                        \ or when it was lost; absent if all is well."
+                      maxLength: 1000
+                      type: "string"
+                    survivesIn:
+                      description: "The cities in which its consumer would go on without\
+                        \ a gap, if the primary moved there now."
+                      items:
+                        type: "string"
+                      maxItems: 6
+                      type: "array"
+                  type: "object"
+                maxItems: 64
+                type: "array"
               observedGeneration:
                 description: "The generation of the spec that this status describes."
                 type: "integer"

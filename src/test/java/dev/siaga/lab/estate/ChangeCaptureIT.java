@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ class ChangeCaptureIT extends FaultScenario {
         City second = others().getFirst();
         try (var debezium = new Debezium(running(), others().getLast())) {
             awaitCopies(old());
+            switchOverInsideTheCity();
             switchOver(second, "captured");
             awaitCopies(second);
 
@@ -128,6 +130,29 @@ class ChangeCaptureIT extends FaultScenario {
                         "SELECT count(*) FROM pg_replication_slots WHERE slot_name = 'own'"));
         running().policies().withdrawMove();
         tell("slot-loss");
+    }
+
+    private void switchOverInsideTheCity() throws Exception {
+        DatabaseMember primary = running().estate().awaitPrimary();
+        DatabaseMember replica = running().estate().members(old()).stream()
+                .filter(member -> !member.equals(primary))
+                .findFirst()
+                .orElseThrow();
+        running()
+                .until(
+                        "the replica's copy",
+                        PATIENCE,
+                        () -> Superuser.ask(
+                                        replica,
+                                        "SELECT count(*) FROM pg_replication_slots WHERE synced AND NOT temporary")
+                                .equals("1"));
+        PatroniRest.switchover(primary, replica.pod());
+        running()
+                .until(
+                        "the replica to be primary",
+                        PATIENCE,
+                        () -> running().estate().primary().equals(Optional.of(replica)));
+        running().settle();
     }
 
     private void switchOver(City to, String id) {
