@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -75,7 +74,10 @@ final class PrimarySlots {
     }
 
     private SlotReport withoutUnsafeCopies(Pod pod, SlotReport report, LogicalSlots before) throws IOException {
-        if (!before.anyToCopy() || report.validCopies().isEmpty()) {
+        // Copies that Siaga hasn't asked for are their owner's.
+        boolean ours = before.anyToCopy()
+                || !before.slots().isEmpty() && report.settings().mode() != SlotSettings.Mode.NONE;
+        if (!ours || report.validCopies().isEmpty()) {
             return report;
         }
         String name = pod.getMetadata().getName();
@@ -97,11 +99,7 @@ final class PrimarySlots {
         if (report.logical().stream().noneMatch(slot -> obstacle(slot, report).isEmpty())) {
             return new AwaitedStandbys.Plan(Map.of(), SlotSettings.of(SlotSettings.Mode.NONE));
         }
-        Set<String> members = Stream.concat(
-                        estate.observation().members().stream().map(Member::name),
-                        estate.reading().beacons().values().stream().flatMap(heartbeat -> heartbeat.leader().stream()))
-                .collect(Collectors.toSet());
-        return standbys.next(report, members, recorded, now);
+        return standbys.next(report, Set.copyOf(members()), recorded, now);
     }
 
     private List<LogicalSlots.Slot> slots(SlotReport report, AwaitedStandbys.Plan plan, QuorumReading reading) {
@@ -127,11 +125,22 @@ final class PrimarySlots {
 
     private Optional<String> obstacle(SlotReport.Logical slot, SlotReport report) {
         // A replica cluster streams without a slot, and PostgreSQL copies none then.
-        return SlotSurvival.obstacle(
-                slot,
-                report,
-                Optional.of("with CloudNativePG, no slot is copied to another city")
-                        .filter(_ -> estate.local().cloudNativePg()));
+        Optional<String> ofEstate = estate.local().cloudNativePg()
+                ? Optional.of("with CloudNativePG, no slot is copied to another city")
+                : SlotSurvival.sharedName(members());
+        return SlotSurvival.obstacle(slot, report, ofEstate);
+    }
+
+    /** This city's, and the leaders of the others. */
+    private List<String> members() {
+        return Stream.concat(
+                        estate.observation().members().stream()
+                                .map(Member::name)
+                                .distinct(),
+                        estate.reading().beacons().values().stream()
+                                .filter(heartbeat -> !heartbeat.city().equals(estate.self()))
+                                .flatMap(heartbeat -> heartbeat.leader().stream()))
+                .toList();
     }
 
     static boolean isHere(EstateView estate, String member) {

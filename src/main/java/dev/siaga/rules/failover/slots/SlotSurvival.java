@@ -5,6 +5,7 @@ import dev.siaga.rules.words.City;
 import dev.siaga.rules.words.SlotCopies;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,21 @@ public final class SlotSurvival {
 
     private SlotSurvival() {}
 
-    /** @param ofEngine why the engine's standby cities can't copy any slot */
-    public static Optional<String> obstacle(SlotReport.Logical slot, SlotReport primary, Optional<String> ofEngine) {
+    /** The record knows a member only by its name, so it would take one for its namesake in another city. */
+    public static Optional<String> sharedName(List<String> members) {
+        return members.stream()
+                .filter(name -> Collections.frequency(members, name) > 1)
+                .findFirst()
+                .map("members of two cities are named %s: give each city's members other names"::formatted);
+    }
+
+    /** @param ofEstate why the standby cities can't copy any slot */
+    public static Optional<String> obstacle(SlotReport.Logical slot, SlotReport primary, Optional<String> ofEstate) {
         if (!slot.valid()) {
             return Optional.of("PostgreSQL has invalidated it: drop it, and let its consumer take a new snapshot");
         }
-        if (ofEngine.isPresent()) {
-            return ofEngine;
+        if (ofEstate.isPresent()) {
+            return ofEstate;
         }
         if (!primary.canCopy()) {
             return Optional.of("slots are copied only with PostgreSQL 17.10, 18.4 or newer");

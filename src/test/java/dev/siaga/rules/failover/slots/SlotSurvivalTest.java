@@ -95,6 +95,19 @@ class SlotSurvivalTest {
         assertThrows(IllegalArgumentException.class, () -> SlotSettings.parse(text));
     }
 
+    @Test
+    void no_slot_is_copied_while_members_of_two_cities_have_one_name() {
+        SlotReport primary = report(180_006, false, true);
+
+        assertEquals(Optional.empty(), SlotSurvival.sharedName(List.of("jakarta-0", "jakarta-1", "bandung-0")));
+        assertEquals(
+                Optional.of("members of two cities are named db-0: give each city's members other names"),
+                SlotSurvival.obstacle(
+                        primary.logical().getFirst(),
+                        primary,
+                        SlotSurvival.sharedName(List.of("db-0", "db-1", "db-0"))));
+    }
+
     private static SlotReport report(long version, boolean synced, boolean valid) {
         return new SlotReport(
                 version,
