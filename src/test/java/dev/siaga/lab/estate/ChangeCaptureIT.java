@@ -99,7 +99,7 @@ class ChangeCaptureIT extends FaultScenario {
 
     @Test
     @Order(2)
-    @Fault("slot-loss")
+    @Fault("logical-slots")
     void a_slot_of_patronis_own_holds_a_switchover_up_and_is_missing_after_an_accepted_loss() throws Exception {
         City to = others().getFirst();
         for (City city : List.of(old(), to)) {
@@ -107,6 +107,10 @@ class ChangeCaptureIT extends FaultScenario {
                     {"slots": {"own": {"type": "logical", "database": "orders", "plugin": "pgoutput"}}}""");
         }
         awaitSlot(old(), "own", slot -> slot.problem().contains("no failover slot"));
+        Superuser.run(
+                running().estate().awaitPrimary(),
+                "orders",
+                "SELECT pg_create_logical_replication_slot('plain', 'pgoutput')");
 
         running().policies().askToMove(to, "waits");
         running()
@@ -127,9 +131,10 @@ class ChangeCaptureIT extends FaultScenario {
                 "0",
                 Superuser.ask(
                         running().estate().awaitPrimary(),
-                        "SELECT count(*) FROM pg_replication_slots WHERE slot_name = 'own'"));
+                        "SELECT count(*) FROM pg_replication_slots WHERE slot_name IN ('own', 'plain')"));
+        assertEquals(List.of(), lost());
         running().policies().withdrawMove();
-        tell("slot-loss");
+        tell("logical-slots");
     }
 
     private void switchOverInsideTheCity() throws Exception {
