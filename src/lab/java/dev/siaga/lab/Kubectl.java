@@ -20,6 +20,18 @@ public final class Kubectl {
         }
     }
 
+    /** Fails with its output unless it has succeeded. */
+    public void require(String... words) {
+        Answer answer = run(words);
+        if (!answer.succeeded()) {
+            throw new IllegalStateException("kubectl has failed: " + answer.output());
+        }
+    }
+
+    public void awaitRollout(String namespace, String deployment) {
+        require("-n", namespace, "rollout", "status", "deployment/" + deployment, "--timeout=2m");
+    }
+
     public Answer run(String... words) {
         var outcome = Command.attempt(
                 CityProcesses.join(List.of(program.toString(), "--kubeconfig=" + kubeconfig), List.of(words)));

@@ -33,7 +33,7 @@ record LabPooler(Lab lab, String namespace, String name) {
     }
 
     void awaitRollout(City city) {
-        lab.kubectl(city.name()).run("-n", namespace, "rollout", "status", "deployment/" + name, "--timeout=2m");
+        lab.kubectl(city.name()).awaitRollout(namespace, name);
     }
 
     /** Gives each CityCluster this entry of {@code spec.poolers}, and waits until Siaga can pause it. */

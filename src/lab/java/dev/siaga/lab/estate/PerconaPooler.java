@@ -89,7 +89,7 @@ final class PerconaPooler {
 
     private static void kubectl(Lab lab, City city, String... words) {
         lab.kubectl(city.name())
-                .run(Stream.concat(Stream.of("-n", Estate.NAMESPACE), Stream.of(words))
+                .require(Stream.concat(Stream.of("-n", Estate.NAMESPACE), Stream.of(words))
                         .toArray(String[]::new));
     }
 }

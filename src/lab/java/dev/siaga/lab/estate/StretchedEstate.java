@@ -116,7 +116,7 @@ final class StretchedEstate extends Databases {
             lab().applyManifests(
                             city.name(),
                             HAPROXY.overlay(lab().overlayFolder(city, "haproxy"), Map.of("servers", servers)));
-            lab().kubectl(city.name()).run("-n", NAMESPACE, "rollout", "status", "deployment/haproxy", "--timeout=2m");
+            lab().kubectl(city.name()).awaitRollout(NAMESPACE, "haproxy");
         });
         return LabPooler.sample(lab(), NAMESPACE);
     }
