@@ -93,12 +93,11 @@ public class StandingBy {
         }
         Permit last = stored.permit() instanceof Permit.Absent ? estate.permit().lastKnown() : stored.permit();
         boolean due = switch (last) {
-            case Permit.Recloning _ -> true;
+            case Permit.Recloning _, Permit.Absent _ -> true;
             case Permit.Primary held ->
                 held.epoch() < epoch && held.endedAt(estate.clock().now());
             case Permit.Standby standby ->
                 standby.epoch() < epoch || standby.epoch() == epoch && anew(estate, decision);
-            case Permit.Absent _ -> false;
         };
         return due && write(estate, stored, new Permit.Recloning(epoch, decision.olderThan()));
     }

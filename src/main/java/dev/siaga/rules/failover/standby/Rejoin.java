@@ -120,8 +120,25 @@ public final class Rejoin {
                         ? Optional.of(discard(s, q, h, ended))
                         : Optional.empty();
             case Permit.Standby standby when standby.epoch() < h.epoch() -> received(s, q, h, standby);
+            case Permit.Absent _
+            when mayHaveFollowedEarlierPrimary(s) ->
+                timelines(q).wins().stream()
+                        .findFirst()
+                        .filter(oldest -> oldest.epoch() < h.epoch())
+                        .flatMap(oldest -> received(s, q, h, new Permit.Standby(oldest.epoch())));
             case Permit.Standby _, Permit.Recloning _, Permit.Absent _ -> Optional.empty();
         };
+    }
+
+    /**
+     * A new city has no permit that says from which epoch its WAL is. If it streams from an address that no city has, that is taken for another name
+     * of the primary: a clone for a different spelling would copy the whole database for nothing.
+     */
+    private static boolean mayHaveFollowedEarlierPrimary(Snapshot s) {
+        Observation seen = s.observation();
+        return seen.standsBy()
+                && (!seen.streaming().orElse(false)
+                        || s.estate().upstreams().values().stream().anyMatch(seen::follows));
     }
 
     /**

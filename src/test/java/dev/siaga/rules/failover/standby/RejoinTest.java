@@ -22,8 +22,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.failover.Given;
+import dev.siaga.rules.failover.Returning;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Followers;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -135,6 +137,59 @@ class RejoinTest {
         reclones(strayed.permit(new Permit.Primary(1, ENDED).deleted()));
         follows(strayed.permit(new Permit.Recloning(2, ENDED).deleted()));
         follows(strayed.permit(new Permit.Absent()));
+    }
+
+    /** Jakarta has no permit, and is configured to follow this address. Surabaya was primary under epoch 1. */
+    private static Given newCity(Estate.Upstream upstream, long timeline, boolean streaming, TimelineHistory history) {
+        Member leader = new Member.Running(
+                "a",
+                "10.0.0.1",
+                Member.Role.STANDBY_LEADER,
+                timeline,
+                new Lsn(1100),
+                streaming,
+                Optional.of(SYSTEM),
+                Optional.empty(),
+                true,
+                Followers.UNKNOWN);
+        Observation.Settings usual = Given.settings(Optional.empty());
+        var settings = new Observation.Settings(
+                usual.timing(),
+                false,
+                false,
+                Optional.of(new Observation.Following(Optional.of(upstream), Optional.empty())),
+                Duration.ZERO,
+                usual.oldestVersion());
+        return returning(leader)
+                .permit(new Permit.Absent())
+                .record(Returning.of(history))
+                .observation(new Observation.Observed(NOW, List.of(leader), Optional.of(settings), Duration.ZERO));
+    }
+
+    private static TimelineHistory.Win win(long epoch, City city) {
+        return new TimelineHistory.Win(epoch, Optional.of(city), 1, new Lsn(1000), false, Optional.empty());
+    }
+
+    @Test
+    void a_new_city_that_may_have_followed_the_old_primary_is_cloned_if_it_has_the_new_timeline_number() {
+        var branch = new TimelineHistory.Branch(2, new Lsn(1000), 2, false);
+        TimelineHistory failover = TimelineHistory.UNKNOWN
+                .won(win(1, SURABAYA))
+                .won(win(2, BANDUNG))
+                .with(branch);
+        TimelineHistory adoption = TimelineHistory.UNKNOWN.won(win(2, BANDUNG)).with(branch);
+        Estate.Upstream old = Given.settings(Optional.of(SURABAYA))
+                .standbyOf()
+                .flatMap(Observation.Following::upstream)
+                .orElseThrow();
+        var otherName = new Estate.Upstream("db.example.org", 5432);
+
+        reclones(newCity(old, 2, false, failover));
+        reclones(newCity(old, 2, true, failover));
+        reclones(newCity(otherName, 2, false, failover));
+        follows(newCity(otherName, 2, true, failover));
+        follows(newCity(old, 1, false, failover));
+        follows(newCity(old, 2, false, adoption));
     }
 
     @Test
