@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.wire.Fields;
+import dev.siaga.rules.watch.comparison.MemberFacts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,8 +31,7 @@ final class Inspection {
     /** A session in a template would make CREATE DATABASE wait. */
     private static final String SERVER = """
             WITH limits AS (
-              SELECT name, setting, pending_restart, boot_val FROM pg_settings WHERE name IN (
-                'max_connections', 'max_prepared_transactions', 'max_locks_per_transaction', 'max_wal_senders', 'max_worker_processes'))
+              SELECT name, setting, pending_restart, boot_val FROM pg_settings WHERE name = ANY ('{%s}'))
             SELECT json_build_object(
               'version', current_setting('server_version_num')::int,
               'limits', (SELECT json_object_agg(name, setting) FROM limits),
@@ -42,7 +42,7 @@ final class Inspection {
               'preloaded', (SELECT json_agg(DISTINCT regexp_replace(btrim(library, ' "'), '^.*/|[.]so$', '', 'g'))
                 FROM string_to_table(current_setting('shared_preload_libraries'), ',') library WHERE btrim(library) <> ''),
               'databases', (SELECT json_agg(json_build_object('name', datname) ORDER BY oid)
-                FROM pg_database WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2))""";
+                FROM pg_database WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2))""".formatted(String.join(",", MemberFacts.LIMITS));
 
     /** The column of ICU's locale has another name from version 17 on. */
     private static final String DEFAULT_COLLATIONS = """

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /**
  * What follows the manifests: the operators report, doctor judges, and the dry run ends.
@@ -112,11 +111,8 @@ record Activation(List<Site> sites, String estate, String operators, Waiting wai
     }
 
     private static String why(FailoverPolicyStatus status) {
-        return Stream.ofNullable(status.conditions())
-                .flatMap(List::stream)
-                .filter(condition -> condition.getType().equals("Ready"))
+        return status.condition("Ready")
                 .map(condition -> Words.or(condition.getMessage()))
-                .findFirst()
                 .orElse("it gives no reason");
     }
 

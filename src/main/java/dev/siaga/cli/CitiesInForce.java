@@ -1,9 +1,7 @@
 package dev.siaga.cli;
 
 import dev.siaga.api.v1alpha1.FailoverPolicy;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Whether a failover counts just the cities of {@code spec.cities}, as the condition CitiesAgreed says. */
 public final class CitiesInForce {
@@ -14,10 +12,8 @@ public final class CitiesInForce {
         if (!Activation.seen(policy)) {
             return Optional.of("its operator hasn't read its last change");
         }
-        return Stream.ofNullable(policy.getStatus().conditions())
-                .flatMap(List::stream)
-                .filter(condition -> condition.getType().equals("CitiesAgreed"))
-                .findFirst()
+        return policy.getStatus()
+                .condition("CitiesAgreed")
                 .map(agreed -> Optional.of(Words.or(agreed.getMessage()))
                         .filter(_ -> !agreed.getStatus().equals("True")))
                 .orElse(Optional.of("its status lacks the condition CitiesAgreed"));

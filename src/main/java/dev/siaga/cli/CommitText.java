@@ -24,11 +24,9 @@ final class CommitText {
         Optional.ofNullable(status.replication())
                 .map(Replication::commitWait)
                 .ifPresent(wait -> lines.add("  each commit waits %s for other cities".formatted(wait)));
-        Optional.ofNullable(status.conditions()).stream()
-                .flatMap(List::stream)
-                .filter(condition -> condition.getType().equals("Synchronous"))
+        status.condition("Synchronous")
                 .filter(condition -> !"True".equals(condition.getStatus()))
-                .forEach(condition -> lines.add("  " + Words.warning(Words.plain(condition.getMessage()))));
+                .ifPresent(condition -> lines.add("  " + Words.warning(Words.plain(condition.getMessage()))));
         Optional.ofNullable(status.history()).stream()
                 .flatMap(List::stream)
                 .limit(1)

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,13 +21,10 @@ abstract class Pausing extends EstateCommand implements Runnable {
 
         /** Empty also if the operator hasn't seen the latest policy yet. */
         Optional<Condition> condition(String type) {
-            return Stream.ofNullable(policy.getStatus())
+            return Optional.ofNullable(policy.getStatus())
                     .filter(status -> Objects.equals(
                             status.observedGeneration(), policy.getMetadata().getGeneration()))
-                    .flatMap(status -> Stream.ofNullable(status.conditions()))
-                    .flatMap(List::stream)
-                    .filter(condition -> type.equals(condition.getType()))
-                    .findFirst();
+                    .flatMap(status -> status.condition(type));
         }
 
         String told(String what) {

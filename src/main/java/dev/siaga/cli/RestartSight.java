@@ -159,10 +159,7 @@ record RestartSight(List<City> cities) {
 
     /** Siaga 3 counts as ready, because a restart is the remedy for some of its causes. */
     private static Optional<String> notReady(City city) {
-        Optional<Condition> ready = city.status().map(FailoverPolicyStatus::conditions).stream()
-                .flatMap(List::stream)
-                .filter(condition -> condition.getType().equals("Ready"))
-                .findFirst();
+        Optional<Condition> ready = city.status().flatMap(status -> status.condition("Ready"));
         return ready.filter(condition -> condition.getStatus().equals("True")).isPresent()
                 ? Optional.empty()
                 : Optional.of("the estate isn't ready: "

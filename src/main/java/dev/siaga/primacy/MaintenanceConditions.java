@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** What a policy's status says of a pause, an announced restore and a major upgrade. */
 final class MaintenanceConditions {
@@ -44,10 +43,8 @@ final class MaintenanceConditions {
 
     /** Whether the status was written in a pause. */
     static boolean showsPause(FailoverPolicy policy) {
-        return Stream.ofNullable(policy.getStatus())
-                .flatMap(status -> Stream.ofNullable(status.conditions()))
-                .flatMap(List::stream)
-                .anyMatch(condition -> PAUSED.equals(condition.getType()));
+        return policy.getStatus() != null
+                && policy.getStatus().condition(PAUSED).isPresent();
     }
 
     private static Condition paused(Conditions conditions, Snapshot s) {

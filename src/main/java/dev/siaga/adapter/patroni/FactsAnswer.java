@@ -3,9 +3,9 @@ package dev.siaga.adapter.patroni;
 import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.rules.watch.comparison.MemberFacts;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Reads what Patroni knows of the facts by which cities are compared. */
 final class FactsAnswer {
@@ -13,14 +13,8 @@ final class FactsAnswer {
 
     static MemberFacts parse(byte[] body) {
         Fields answer = Fields.parse(body);
-        Map<String, String> pending = new HashMap<>();
-        answer.object("pending_restart_reason")
-                .ifPresent(all -> all.names()
-                        .forEach(name -> pending.put(
-                                name,
-                                all.object(name)
-                                        .flatMap(change -> change.word("new_value"))
-                                        .orElse(""))));
+        Map<String, String> pending = PendingRestart.settings(answer).stream()
+                .collect(Collectors.toMap(PendingRestart.Setting::name, PendingRestart.Setting::wanted));
         return new MemberFacts(
                 (int) answer.number("server_version").orElseThrow(() -> new MalformedAnswer("no server_version")),
                 pending,

@@ -1,6 +1,7 @@
 package dev.siaga.adapter.patroni;
 
 import dev.siaga.adapter.wire.Fields;
+import dev.siaga.rules.watch.comparison.MemberFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,26 +36,26 @@ public record PendingRestart(List<Setting> settings) {
                 annotations,
                 text -> Optional.of(Fields.parse(text))
                         .filter(record -> record.flag("pending_restart"))
-                        .map(record -> new PendingRestart(record.object("pending_restart_reason")
-                                .map(PendingRestart::settings)
-                                .orElse(List.of()))));
+                        .map(record -> new PendingRestart(settings(record))));
     }
 
-    private static List<Setting> settings(Fields reasons) {
-        return reasons.names().stream()
-                .sorted()
-                .flatMap(name -> reasons.object(name).stream()
-                        .map(values -> new Setting(
-                                name,
-                                values.word("old_value").orElse("?"),
-                                values.word("new_value").orElse("?"))))
+    /** Patroni says the same on the Pod and in its API. */
+    static List<Setting> settings(Fields member) {
+        return member.object("pending_restart_reason").stream()
+                .flatMap(reasons -> reasons.names().stream()
+                        .sorted()
+                        .flatMap(name -> reasons.object(name).stream()
+                                .map(values -> new Setting(
+                                        name,
+                                        values.word("old_value").orElse("?"),
+                                        values.word("new_value").orElse("?")))))
                 .toList();
     }
 
     /** Those that must be at least as high on a standby as on its primary. */
     public List<Setting> limits() {
         return settings.stream()
-                .filter(setting -> StandbyLimits.has(setting.name()))
+                .filter(setting -> MemberFacts.LIMITS.contains(setting.name()))
                 .toList();
     }
 

@@ -16,10 +16,6 @@ public final class StandbyLimits {
 
     private StandbyLimits() {}
 
-    static boolean has(String setting) {
-        return DEFAULTS.containsKey(setting);
-    }
-
     /** What this configuration asks for, or else Patroni's default. */
     public static SortedMap<String, String> of(JsonNode configuration) {
         JsonNode parameters = configuration.at("/postgresql/parameters");

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the operator of this city knows of the estate, what it decided last and why, and how earlier moves went. */
 public record FailoverPolicyStatus(
@@ -92,6 +94,13 @@ public record FailoverPolicyStatus(
         @JsonPropertyDescription(
                 "Ready: the estate has one writing primary and streaming standbys. Valid: the spec and its CityClusters are valid. QuorumReachable. QuorumSpread: no one city has so many members of the quorum that its loss takes the majority, and the witness answers. CitiesAgreed: spec.cities is in force, and the same in every city. QuorumSound: the quorum's members answer, have users and space, raise no alarm and are new enough, and nothing there is too long to be Siaga's. Fenced: fencing works in this city, so it is True on a healthy primary too. ShardAssigned, if shards are used: the shard that the namespace's label names runs the estate. FreezeCovered and PromotionCovered: the fencing agents guard every member, so a primary or a promotion stops even if the engine is frozen and the operator is dead. WritesOpen: nothing in Patroni's configuration closes writes here. Synchronous, while spec.replication asks for that: PostgreSQL is seen to make commits wait, so no failover loses an acknowledged write. CitiesCompatible: every city has the settings, extensions, collations and disk that a primary needs. LoginsAccepted: each member's next replication connection would be accepted. DnsHealthy, if the quorum or a city has a host name: DNS answers for it. DiscardPending, while a rewind or a deletion of data waits. NamesPublished, while spec.publicNames asks for any: what this city is to publish is in its DNSEndpoints. Applied, from the first refusal on: the API server takes all that Siaga does for the policy.")
         List<Condition> conditions) {
+
+    public Optional<Condition> condition(String type) {
+        return Stream.ofNullable(conditions)
+                .flatMap(List::stream)
+                .filter(condition -> type.equals(condition.getType()))
+                .findFirst();
+    }
 
     /** For whom commits wait. */
     public record Replication(

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 public record MemberFacts(int version, Map<String, String> pendingRestart, Optional<Inspected> inspected) {
     /** A standby stops its replay when the primary has more of one of these. */
-    static final List<String> LIMITS = List.of(
+    public static final List<String> LIMITS = List.of(
             "max_connections",
             "max_locks_per_transaction",
             "max_prepared_transactions",
