@@ -7,6 +7,8 @@
 #   wanted     is written when a start or a promotion waits for a deadline, so that the agent asks at once
 #   watcher    by the watcher: the postmaster's PID, the time of its last check, and primary or standby
 #   promoting  exists from pg_ctl promote until the next start; the restore_command of docs/backups.md reads it too
+#   always     exists if CloudNativePG has started this run of PostgreSQL with archive_mode = always
+#   kept.conf  is included last by postgresql.conf, and keeps that archive_mode from a promotion until the next start
 #   socket     by socket-relay.py, with Patroni: leads to PostgreSQL's own Unix socket
 #   run        is open in every process of one run of PostgreSQL, as descriptor 9
 state=${0%/*}/state name=${0##*/}
@@ -72,6 +74,16 @@ watch() {
   exit 2
 }
 
+# CloudNativePG changes archive_mode from always to on at a promotion, and restarts the primary for that. On a primary
+# both mean the same. The value is kept outside the data, because a replica that is cloned from them must not get it.
+prepare_archive_mode() {
+  local conf=$data/postgresql.conf include="include_if_exists '$state/kept.conf'"
+  rm -f "$state/always" && : >"$state/kept.conf" && grep -qx "archive_mode = 'always'" "$data/custom.conf" || return
+  grep -qxF "$include" "$conf" || {
+    cp -p "$conf" "$conf.next" && printf '\n%s\n' "$include" >>"$conf.next" && sync "$conf.next" && mv "$conf.next" "$conf"
+  } && : >"$state/always"
+}
+
 if [ "$1" = --siaga-watch ]; then
   postmaster=$2 role=$3 data=$4
   watch
@@ -102,6 +114,7 @@ exec 8<> <(:) || exit 1
 if [ "$name" = pg_ctl ]; then
   if [[ " $* " == *' promote '* ]]; then
     require_deadline
+    [ ! -e "$state/always" ] || echo "archive_mode = 'always'" >"$state/kept.conf"
     : >"$state/promoting" && permitted || exit 1
   fi
   exec "$real" "$@" 8<&-
@@ -113,6 +126,7 @@ for argument; do
   esac
 done
 
+[ ! -e "$data/custom.conf" ] || prepare_archive_mode
 postmaster=$$ role=standby
 [ -e "$data/standby.signal" ] || { role=primary; require_deadline; }
 rm -f "$state/promoting" "$state/run" && exec 9>"$state/run" || exit 1

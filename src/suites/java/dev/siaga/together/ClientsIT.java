@@ -10,6 +10,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.adapter.prometheus.IndicatorReaderIT",
             "dev.siaga.adapter.prometheus.QueriesIT",
             "dev.siaga.slo.RecordedReaderIT",
+            "dev.siaga.agent.ArchiveModeIT",
             "dev.siaga.agent.InspectionIT",
             "dev.siaga.agent.LocalDatabaseIT",
             "dev.siaga.agent.LocalSlotsIT",
