@@ -12,6 +12,9 @@ rules:
   - apiGroups: [""] # the claims of a city that is cloned again
     resources: [persistentvolumeclaims]
     verbs: [list]
+  - apiGroups: [postgresql.cnpg.io] # the snapshots from which its new replicas would start
+    resources: [backups]
+    verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

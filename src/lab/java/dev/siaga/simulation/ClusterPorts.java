@@ -229,6 +229,11 @@ final class ClusterPorts {
         }
 
         @Override
+        public Optional<String> archiveGap(LocalCity local) {
+            return Optional.empty();
+        }
+
+        @Override
         public void deleteInstance(LocalCity local, String name) {
             city.kube.operators(() -> {
                 city.named(name).ifPresent(city.storage::deleteClaim);

@@ -5,6 +5,7 @@ import dev.siaga.engine.Engine;
 import dev.siaga.engine.Order;
 import dev.siaga.engine.SwitchoverCheckpoint;
 import dev.siaga.estate.EstateState;
+import dev.siaga.estate.EstateTimer;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Check;
 import dev.siaga.rules.failover.model.Discard;
@@ -12,9 +13,11 @@ import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.rules.failover.model.TimelineHistory;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.inject.Singleton;
 import java.security.cert.Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +27,15 @@ import java.util.Set;
 @Singleton
 @Identifier("cloudnativepg")
 public class CloudNativePgEngine implements Engine {
+    private static final Duration READ_ARCHIVE_EVERY = Duration.ofMinutes(1);
+
     private final Clusters clusters;
     private final Instances instances;
     private final ClusterPoller poller;
     private final ClusterCloning cloning;
     private final ClusterOrders orders;
     private final List<Check> checks;
+    private final EstateTimer archive = new EstateTimer();
 
     public CloudNativePgEngine(
             Clusters clusters,
@@ -43,7 +49,18 @@ public class CloudNativePgEngine implements Engine {
         this.cloning = cloning;
         var check = new ChangeCheck(clusters);
         this.orders = new ClusterOrders(clusters, instances, poller, cloning, check, checkpoint);
-        this.checks = List.of(new Check("asking whether the Cluster can be changed", check::due, check::attempt));
+        this.checks = List.of(
+                new Check("asking whether the Cluster can be changed", check::due, check::attempt),
+                new Check("reading where the Cluster archives", archive::isDue, this::readArchive));
+    }
+
+    private void readArchive(EstateState estate) {
+        archive.dueIn(estate, READ_ARCHIVE_EVERY);
+        try {
+            estate.health().storage().archiveGap(cloning.archiveGap(estate.local()));
+        } catch (KubernetesClientException _) {
+            // ChangeCheck reports why the Cluster can't be read.
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
+import dev.siaga.adapter.cloudnativepg.WalArchive;
 import dev.siaga.engine.VolumeCopies;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
@@ -34,12 +35,14 @@ public class ClusterCloning {
     private final Clusters clusters;
     private final Instances instances;
     private final VolumeCopies volumes;
+    private final CloneObstacles obstacles;
 
     public ClusterCloning(KubernetesClient client, Clusters clusters, Instances instances) {
         this.client = client;
         this.clusters = clusters;
         this.instances = instances;
         this.volumes = new VolumeCopies(client);
+        this.obstacles = new CloneObstacles(client);
     }
 
     /** @param make whether the copies are to be made now */
@@ -59,7 +62,8 @@ public class ClusterCloning {
                 cluster.map(ClusterState::parse).filter(ClusterState::delayed).isPresent()
                         ? discard.members()
                         : List.of(),
-                Optional.empty(),
+                cluster.filter(_ -> discard.kind() == Discard.Kind.DELETE_CLAIMS)
+                        .flatMap(found -> obstacles.of(city, found)),
                 VolumeCopies.all(going.stream()
                         .map(claim -> volumes.of(estate, instance(claim), claim, make && discard.needsCopy()))
                         .toList()));
@@ -110,6 +114,10 @@ public class ClusterCloning {
         if (!claims(city).isEmpty()) {
             return Optional.of("waiting for the old PVCs to be deleted").filter(_ -> deleting(document));
         }
+        Optional<String> obstacle = obstacles.of(city, document.get());
+        if (obstacle.isPresent()) {
+            return obstacle;
+        }
         clusters.patch(city, baseBackup(document.get(), cluster.get().source().get()));
         clusters.patchStatus(city, neverInitialized(document.get()));
         ObjectNode resume = JsonNodeFactory.instance.objectNode();
@@ -119,6 +127,11 @@ public class ClusterCloning {
                 .putNull("cnpg.io/fencedInstances");
         clusters.patch(city, resume);
         return Optional.empty();
+    }
+
+    /** What a human must do about the archive after a clone. */
+    public Optional<String> archiveGap(LocalCity city) {
+        return clusters.document(city).flatMap(WalArchive::gap);
     }
 
     /** CloudNativePG goes on managing the application's password by the database, owner and Secret of the bootstrap section. */
@@ -134,6 +147,8 @@ public class ClusterCloning {
                 .filter(field -> List.of("database", "owner", "secret").contains(field.getKey()))
                 .forEach(field -> clone.set(field.getKey(), field.getValue()));
         clone.put("source", source);
+        WalArchive.of(cluster)
+                .ifPresent(folder -> patch.withObject("/metadata/annotations").put(WalArchive.BEFORE_CLONE, folder));
         return patch;
     }
 
@@ -167,7 +182,6 @@ public class ClusterCloning {
         pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(pod -> instances.delete(pod, TO_STOP));
     }
 
-    /** A claim that a human has taken out of the Cluster keeps its labels, but not its owner. */
     private List<PersistentVolumeClaim> claims(LocalCity city) {
         return client
                 .persistentVolumeClaims()
@@ -176,9 +190,7 @@ public class ClusterCloning {
                 .list()
                 .getItems()
                 .stream()
-                .filter(claim -> claim.getMetadata().getOwnerReferences().stream()
-                        .anyMatch(owner -> owner.getApiVersion().startsWith(ClusterState.GROUP + "/")
-                                && owner.getName().equals(city.scope())))
+                .filter(claim -> CloneObstacles.owns(city, claim))
                 .toList();
     }
 

@@ -265,6 +265,11 @@ public final class CityHealth implements EstateView.Health {
         };
     }
 
+    @Override
+    public Optional<String> archiveGap() {
+        return storage.archiveGap();
+    }
+
     public StorageState storage() {
         return storage;
     }

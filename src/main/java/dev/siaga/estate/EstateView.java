@@ -39,6 +39,9 @@ public interface EstateView {
 
         /** Empty if the estate has no witness, or if that isn't known. */
         Optional<Boolean> witnessAnswers();
+
+        /** Why the WAL archive doesn't fit this city's data, with the remedy. */
+        Optional<String> archiveGap();
     }
 
     /** What the quorum said last. */

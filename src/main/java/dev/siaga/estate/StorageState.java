@@ -23,6 +23,16 @@ public final class StorageState {
 
     private volatile Optional<RecoveryWindow> recoveryWindow = Optional.empty();
 
+    private volatile Optional<String> archiveGap = Optional.empty();
+
+    Optional<String> archiveGap() {
+        return archiveGap;
+    }
+
+    public void archiveGap(Optional<String> found) {
+        archiveGap = found;
+    }
+
     /** Empty unless both a full backup and the WAL archive are watched, and were measured. */
     public Optional<RecoveryWindow> recoveryWindow() {
         return recoveryWindow;

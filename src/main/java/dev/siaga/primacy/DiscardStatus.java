@@ -39,6 +39,12 @@ final class DiscardStatus {
                         conditions.of("DiscardPending", true, waiting.reason().word(), waiting.message()));
     }
 
+    static Optional<Condition> archive(Conditions conditions, EstateView estate) {
+        return estate.health()
+                .archiveGap()
+                .map(message -> conditions.of("ArchiveContinuous", false, "CityCloned", message));
+    }
+
     static Optional<List<KeptCopy>> copies(EstateView estate) {
         return Optional.of(estate.keptCopies()).filter(all -> !all.isEmpty());
     }

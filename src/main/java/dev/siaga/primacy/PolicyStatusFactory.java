@@ -132,6 +132,7 @@ final class PolicyStatusFactory {
                                 ReplicationStatus.condition(known, replication, s).stream(),
                                 comparison.conditions(known).stream(),
                                 DiscardStatus.condition(known, decision).stream(),
+                                DiscardStatus.archive(known, estate).stream(),
                                 network.apply(known).stream())
                         .flatMap(Function.identity())
                         .toList());
