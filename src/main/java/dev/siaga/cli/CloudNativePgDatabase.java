@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** A city's Cluster of CloudNativePG. A new Pod patch restarts nothing by itself. */
+/**
+ * A city's Cluster of CloudNativePG. A new Pod patch starts a rolling update, unless the Cluster has switched that off. So
+ * the same request also orders a restart, and each instance restarts once in both cases.
+ */
 record CloudNativePgDatabase(Site site, InitCloudNativePg init, Waiting waiting) implements CityDatabase {
     @Override
     public boolean standby() {

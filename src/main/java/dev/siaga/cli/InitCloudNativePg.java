@@ -40,7 +40,7 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                 # Written by kubectl siaga init. Before you apply it alike in every city (docs/cloudnativepg.md):
                 #   1. Install Siaga's component cloudnativepg.
                 #   2. Patch each city's Cluster with what this command prints if you add --cluster-patch=CITY.
-                #   3. Run kubectl cnpg restart, so that the instances get the fencing agent.
+                #      The patch restarts the instances, so take one city at a time, and the primary city last.
                 # With GitOps, keep spec.paused and spec.switchover of the FailoverPolicy out of Git. For Argo CD, add to the Application:
                 #   ignoreDifferences:
                 #     - {group: siaga.dev, kind: FailoverPolicy, jsonPointers: [/metadata/finalizers]}

@@ -25,8 +25,7 @@ final class CloudNativePgChecks {
                                 AGENT,
                                 "%s: no agent runs there, so nothing stops an old primary"
                                         .formatted(Doctor.some(cluster.withoutAgent())),
-                                "run kubectl siaga adopt. With GitOps, patch the Cluster with what kubectl siaga init --cluster-patch prints, then run kubectl cnpg restart "
-                                        + cluster.cluster()));
+                                "run kubectl siaga adopt. With GitOps, patch the Cluster with what kubectl siaga init --cluster-patch prints. Either restarts the instances"));
         return findings;
     }
 
