@@ -60,6 +60,17 @@ public final class CertificateAuthority {
                 Pem.certificate(credentials.certificate()), Pem.ecKey(credentials.key()), Clock.systemUTC());
     }
 
+    public CertificateAuthority intermediate(String commonName) {
+        KeyPair keys = newEcKeys();
+        var signed = sign(
+                new X500Name("CN=" + commonName),
+                keys.getPublic(),
+                true,
+                List.of(),
+                new KeyUsage(KeyUsage.keyCertSign));
+        return new CertificateAuthority(signed, keys.getPrivate(), clock);
+    }
+
     /** The same authority, whose certificates end at that time. */
     public CertificateAuthority endingAt(Instant end) {
         return new CertificateAuthority(certificate, key, Clock.fixed(end.minus(LIFETIME), ZoneOffset.UTC));

@@ -76,6 +76,7 @@ final class AdoptCommand extends ClusterCommand implements Callable<Integer> {
         var objects = DraftedObjects.parse(draft.manifests());
         var refusals = new AdoptRefusals(sites, draft, objects, stored, changeCities);
         refusals.check();
+        draft.warnings().forEach(output()::warn);
         Optional<CitiesEdit> edit =
                 changeCities ? Optional.of(new CitiesEdit(sites, places, stored, objects, waiting)) : Optional.empty();
         var plan = new AdoptPlan(
@@ -146,6 +147,7 @@ final class AdoptCommand extends ClusterCommand implements Callable<Integer> {
     }
 
     private int write(Path file, List<Site> sites, InitDraft.Draft draft, StoredEstate stored) {
+        draft.warnings().forEach(output()::warn);
         if (stored.managed()) {
             stored.difference(DraftedObjects.parse(draft.manifests())).forEach(output()::say);
             output().warn(StoredEstate.REPLACED);

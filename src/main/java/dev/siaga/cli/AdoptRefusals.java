@@ -25,6 +25,12 @@ record AdoptRefusals(
             throw new Problem("every city needs its database first: "
                     + String.join("; ", draft.found().notes()));
         }
+        if (draft instanceof InitDraft.Draft.OfCloudNativePg clusters) {
+            List<String> faults = new InitChecks(clusters.init()).faults();
+            if (!faults.isEmpty()) {
+                throw new Problem("nothing was changed. In " + String.join(". In ", faults));
+            }
+        }
         sites.forEach(this::installed);
         sites.forEach(site -> stored.byCity().get(site.city()).stream()
                 .filter(ObjectKind.POLICY::has)

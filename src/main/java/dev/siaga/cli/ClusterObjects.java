@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** What CloudNativePG keeps in a city's Kubernetes API: its Clusters and their Pods. */
 final class ClusterObjects {
@@ -80,25 +83,33 @@ final class ClusterObjects {
     }
 
     static Facts.CloudNativePg facts(Cluster cluster, LocalCity city, Estate estate, City self) {
-        ClusterState found = all(cluster).stream()
-                .map(ClusterState::parse)
-                .filter(one -> one.name().equals(city.scope()))
-                .findFirst()
-                .orElse(null);
-        if (found == null) {
+        Optional<JsonNode> found = all(cluster).stream()
+                .filter(one -> ObjectKind.nameOf(one).equals(city.scope()))
+                .findFirst();
+        SortedMap<String, Estate.Upstream> others = new TreeMap<>();
+        estate.others(self)
+                .forEach(other -> others.put(other.name(), estate.upstreams().get(other)));
+        if (found.isEmpty()) {
             return new Facts.CloudNativePg(
                     city.scope(),
                     List.of("there is no Cluster %s in this namespace: create it, or correct spec.cloudNativePG.cluster"
                             .formatted(city.scope())),
-                    List.of());
+                    List.of(),
+                    Optional.empty(),
+                    others);
         }
         return new Facts.CloudNativePg(
                 city.scope(),
-                ClusterRequirements.unmet(found, estate, self),
+                Stream.concat(
+                                CloudNativePgVersion.unsupported(cluster, city.scope()).stream(),
+                                ClusterRequirements.unmet(ClusterState.parse(found.get()), estate, self).stream())
+                        .toList(),
                 instances(cluster, city).stream()
                         .filter(pod -> !AgentClient.hasAgent(pod))
                         .map(pod -> pod.getMetadata().getName())
-                        .toList());
+                        .toList(),
+                Optional.of(ClusterSecrets.read(cluster, found.get())),
+                others);
     }
 
     /** Asks each agent through the API server's proxy. A label wouldn't do: CloudNativePG leaves it on a primary that was stopped. */

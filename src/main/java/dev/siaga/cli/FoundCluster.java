@@ -1,10 +1,9 @@
 package dev.siaga.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.siaga.adapter.agent.AgentSidecar;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
+import dev.siaga.cli.doctor.ClusterTls;
 import dev.siaga.rules.failover.model.Estate;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
@@ -16,14 +15,15 @@ import java.util.stream.Collectors;
  *
  * @param balancer the load balancer in front of its primary
  * @param image that of the city's operator of Siaga, which is also the agent's
- * @param tooOld whether its instances' Pods show a CloudNativePG that the agent doesn't work with
+ * @param unsupported why the agent doesn't work with its CloudNativePG, with the remedy
  */
 record FoundCluster(
         String namespace,
         JsonNode document,
         Optional<Estate.Upstream> balancer,
         Optional<String> image,
-        boolean tooOld) {
+        Optional<String> unsupported,
+        ClusterTls tls) {
     private static final int POSTGRESQL = 5432;
 
     /** @param names those that the user has chosen; any if there is none */
@@ -52,16 +52,8 @@ record FoundCluster(
                 all.getFirst(),
                 balancer,
                 image(cluster, operators),
-                tooOld(cluster, name(all.getFirst())));
-    }
-
-    /** A version whose Pods have that volume also has the Lease. */
-    private static boolean tooOld(Cluster cluster, String name) {
-        return cluster.all(Pod.class).stream()
-                .filter(pod -> name.equals(pod.getMetadata().getLabels().get(ClusterState.LABEL))
-                        && "instance".equals(pod.getMetadata().getLabels().get("cnpg.io/podRole")))
-                .anyMatch(pod -> pod.getSpec().getVolumes().stream()
-                        .noneMatch(volume -> volume.getName().equals(AgentSidecar.ACCOUNT_VOLUME)));
+                CloudNativePgVersion.unsupported(cluster, name(all.getFirst())),
+                ClusterSecrets.read(cluster, all.getFirst()));
     }
 
     static Optional<String> image(Cluster cluster, String operators) {

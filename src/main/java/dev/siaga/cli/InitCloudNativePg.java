@@ -104,7 +104,7 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
     }
 
     /** The address that other Clusters already use comes first: Siaga finds an external cluster by its host and port. */
-    private Optional<Estate.Upstream> address(String city) {
+    Optional<Estate.Upstream> address(String city) {
         return Optional.ofNullable(found.get(city))
                 .flatMap(own -> found.values().stream()
                         .filter(other ->
@@ -130,10 +130,8 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                     "--cluster-patch must name a city whose Cluster was found: " + String.join(", ", found.keySet()));
         }
         FoundCluster own = found.get(city);
-        if (own.tooOld()) {
-            throw new Problem(
-                    "an instance of the Cluster %s has no volume %s, so it couldn't start with the agent: upgrade CloudNativePG to 1.31 or newer, and let it restart the instances"
-                            .formatted(own.state().name(), AgentSidecar.ACCOUNT_VOLUME));
+        if (own.unsupported().isPresent()) {
+            throw new Problem(own.unsupported().get());
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/metadata/annotations").put(AgentSidecar.ANNOTATION, podPatch(own));
@@ -209,9 +207,7 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
 
     /** With the Cluster's own replication certificate, which the other cities trust if all have one certificate authority. */
     private static ObjectNode entry(FoundCluster own, String name, Estate.Upstream address) {
-        JsonNode secrets = own.document().at("/status/certificates");
-        String certificate =
-                secrets.path("replicationTLSSecret").asText(own.state().name() + "-replication");
+        String certificate = ClusterSecrets.Role.REPLICATION.secret(own.document());
         ObjectNode entry = JsonNodeFactory.instance.objectNode().put("name", name);
         entry.putObject("connectionParameters")
                 .put("host", address.host())
@@ -219,11 +215,11 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                 .put("user", "streaming_replica")
                 .put("dbname", "postgres")
                 .put("sslmode", "verify-ca");
-        entry.putObject("sslCert").put("name", certificate).put("key", "tls.crt");
+        entry.putObject("sslCert").put("name", certificate).put("key", ClusterSecrets.CERTIFICATE);
         entry.putObject("sslKey").put("name", certificate).put("key", "tls.key");
         entry.putObject("sslRootCert")
-                .put("name", secrets.path("serverCASecret").asText(own.state().name() + "-ca"))
-                .put("key", "ca.crt");
+                .put("name", ClusterSecrets.Role.SERVER_AUTHORITY.secret(own.document()))
+                .put("key", ClusterSecrets.AUTHORITY);
         return entry;
     }
 }

@@ -37,10 +37,12 @@ final class InitCommand extends ClusterCommand implements Callable<Integer> {
         var init = new InitDraft(
                 options, CityContexts.read(connection()::everywhereOr, named, options), connection()::everywhereOr);
         if (patchFor.isPresent()) {
-            write(file, init.patch(patchFor.get()), "kubectl patch the database with it");
+            write(file, init.patch(patchFor.get(), output()::warn), "kubectl patch the database with it");
             return 0;
         }
-        String manifests = init.draft().manifests();
+        InitDraft.Draft draft = init.draft();
+        draft.warnings().forEach(output()::warn);
+        String manifests = draft.manifests();
         var stored = new StoredEstate(
                 options.estate(), init.search(StoredEstate::manifestsIn).byCity());
         if (stored.managed() && !whole && file.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.siaga.cli;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +16,11 @@ record InitDraft(EstateOptions options, CityContexts places, CitySearch.Asking a
         CitySearch<?> found();
 
         InitProfile profile();
+
+        /** What is wrong with the databases, or couldn't be checked. The manifests have it as comments. */
+        default List<String> warnings() {
+            return this instanceof OfCloudNativePg clusters ? new InitChecks(clusters.init()).warnings() : List.of();
+        }
 
         record OfPatroni(String manifests, CitySearch<FoundPatroni> found, InitProfile profile) implements Draft {}
 
@@ -33,12 +39,16 @@ record InitDraft(EstateOptions options, CityContexts places, CitySearch.Asking a
     }
 
     /** The patch that adds the fencing agent to one city's database. */
-    String patch(String city) {
+    String patch(String city, Consumer<String> warn) {
         CitySearch<FoundCluster> found = clusters();
-        return options.clusters().isEmpty()
-                        && (found.byCity().isEmpty() || options.scope().isPresent())
-                ? patchOfPatroni(city, found.notes())
-                : init(found, List.of()).patch(city);
+        if (options.clusters().isEmpty()
+                && (found.byCity().isEmpty() || options.scope().isPresent())) {
+            return patchOfPatroni(city, found.notes());
+        }
+        InitCloudNativePg init = init(found, List.of());
+        String patch = init.patch(city);
+        new InitChecks(init).warnings(city).forEach(warn);
+        return patch;
     }
 
     private Draft ofPatroni(CitySearch<FoundPatroni> patroni) {
@@ -65,7 +75,11 @@ record InitDraft(EstateOptions options, CityContexts places, CitySearch.Asking a
                 poolers(found, found.any().orElseThrow().namespace());
         InitProfile profile = profile();
         String manifests = init.manifests(
-                places.witness(), profile, new InitPoolers(options.estate(), poolers.byCity()), notes(found, poolers));
+                places.witness(),
+                profile,
+                new InitPoolers(options.estate(), poolers.byCity()),
+                Stream.concat(notes(found, poolers).stream(), new InitChecks(init).warnings().stream())
+                        .toList());
         return new Draft.OfCloudNativePg(manifests, found, profile, init);
     }
 

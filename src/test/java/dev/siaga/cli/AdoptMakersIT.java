@@ -132,7 +132,8 @@ class AdoptMakersIT {
                 stored(site, kind),
                 Optional.of(new Estate.Upstream("10.10.254.10", 5432)),
                 Optional.of(IMAGE),
-                false);
+                Optional.empty(),
+                ClusterSecrets.read(site.cluster(), stored(site, kind)));
         var init = new InitCloudNativePg("orders", List.of("jakarta"), Map.of("jakarta", found), "siaga-system");
 
         Change change =

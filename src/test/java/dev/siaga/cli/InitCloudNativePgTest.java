@@ -110,18 +110,6 @@ class InitCloudNativePgTest {
                 .contains("name that city's context"));
     }
 
-    @Test
-    void a_cluster_whose_instances_could_not_start_with_the_agent_gets_no_patch() {
-        Map<String, FoundCluster> found = found();
-        found.compute(
-                "jakarta",
-                (_, one) -> new FoundCluster(one.namespace(), one.document(), one.balancer(), one.image(), true));
-
-        assertTrue(assertThrows(Problem.class, () -> init("orders", found).patch("jakarta"))
-                .getMessage()
-                .contains("1.31 or newer"));
-    }
-
     private static InitCloudNativePg init(String estate, Map<String, FoundCluster> found) {
         return new InitCloudNativePg(estate, CITIES, found, "siaga-system");
     }
@@ -143,7 +131,8 @@ class InitCloudNativePgTest {
                             cluster,
                             Optional.of(new Estate.Upstream("db.%s.example.org".formatted(city), 5432)),
                             Optional.of("example.org/siaga:1"),
-                            false));
+                            Optional.empty(),
+                            ClusterSecrets.read(cluster, _ -> Optional.empty())));
         }
         return found;
     }

@@ -2,6 +2,8 @@ package dev.siaga.cli.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Whether a Cluster of CloudNativePG can be fenced, promoted and pointed at the other cities. */
 final class CloudNativePgChecks {
@@ -10,13 +12,13 @@ final class CloudNativePgChecks {
 
     private CloudNativePgChecks() {}
 
-    static List<Finding> of(Facts.CloudNativePg cluster) {
+    static List<Finding> of(Facts.CloudNativePg cluster, List<Facts> others) {
         List<Finding> findings = new ArrayList<>(cluster.unmet().stream()
                 .map(fault -> Finding.told(CLUSTER, fault))
                 .toList());
         if (findings.isEmpty()) {
-            findings.add(
-                    Finding.good(CLUSTER, cluster.cluster() + " can be promoted, and can follow every other city"));
+            findings.add(Finding.good(
+                    CLUSTER, cluster.cluster() + " can be promoted, and has an external cluster for every other city"));
         }
         findings.add(
                 cluster.withoutAgent().isEmpty()
@@ -26,7 +28,22 @@ final class CloudNativePgChecks {
                                 "%s: no agent runs there, so nothing stops an old primary"
                                         .formatted(Doctor.some(cluster.withoutAgent())),
                                 "run kubectl siaga adopt. With GitOps, patch the Cluster with what kubectl siaga init --cluster-patch prints. Either restarts the instances"));
+        List<CertificateChecks.OtherCity> cities = cluster.others().entrySet().stream()
+                .map(city -> new CertificateChecks.OtherCity(
+                        city.getKey(), Optional.of(city.getValue()), tls(city.getKey(), others)))
+                .toList();
+        cluster.tls().ifPresent(own -> findings.addAll(CertificateChecks.of(own, cities)));
         return findings;
+    }
+
+    private static Optional<ClusterTls> tls(String city, List<Facts> asked) {
+        return asked.stream()
+                .filter(facts -> facts.city().equals(city))
+                .flatMap(facts -> facts.cloudNativePg().stream())
+                .flatMap(known -> known instanceof Known.Seen<Facts.CloudNativePg>(var seen)
+                        ? seen.tls().stream()
+                        : Stream.empty())
+                .findFirst();
     }
 
     static List<Finding> instances(List<Facts.Member> members) {

@@ -32,7 +32,7 @@ public final class Doctor {
                         facts.guard().judged("fence", Doctor::guard),
                         conditions(facts),
                         facts.cloudNativePg()
-                                .map(cluster -> ofCloudNativePg(cluster, facts))
+                                .map(cluster -> ofCloudNativePg(cluster, facts, others))
                                 .orElseGet(() -> ofPatroni(facts)),
                         List.of(OutageCheck.of(facts)),
                         facts.logicalSlots().stream()
@@ -84,9 +84,9 @@ public final class Doctor {
     }
 
     /** The operator compares the clocks itself, and tells that in the condition Fenced. */
-    private static List<Finding> ofCloudNativePg(Known<Facts.CloudNativePg> cluster, Facts facts) {
+    private static List<Finding> ofCloudNativePg(Known<Facts.CloudNativePg> cluster, Facts facts, List<Facts> others) {
         return Stream.of(
-                        cluster.judged("Cluster", CloudNativePgChecks::of),
+                        cluster.judged("Cluster", seen -> CloudNativePgChecks.of(seen, others)),
                         facts.members().judged("members", CloudNativePgChecks::instances))
                 .flatMap(List::stream)
                 .toList();

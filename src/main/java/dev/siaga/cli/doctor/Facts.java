@@ -68,8 +68,15 @@ public record Facts(
      *
      * @param unmet what it lacks, each with the remedy after a colon
      * @param withoutAgent its instances that run no fencing agent
+     * @param tls empty if there is no such Cluster
+     * @param others where each other city is reached
      */
-    public record CloudNativePg(String cluster, List<String> unmet, List<String> withoutAgent) {}
+    public record CloudNativePg(
+            String cluster,
+            List<String> unmet,
+            List<String> withoutAgent,
+            Optional<ClusterTls> tls,
+            SortedMap<String, Estate.Upstream> others) {}
 
     /**
      * The operator that made the Patroni cluster.
