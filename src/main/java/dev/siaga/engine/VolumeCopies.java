@@ -30,7 +30,10 @@ public final class VolumeCopies {
     private static final Duration KEPT = Duration.ofDays(7);
 
     /** A storage driver begins a new VolumeSnapshot long before this. */
-    private static final Duration UNANSWERED = Duration.ofMinutes(2);
+    private static final Duration UNANSWERED = Duration.ofMinutes(5);
+
+    /** The upload of a large volume can take longer. But its city can't take over meanwhile, so a human must know. */
+    private static final Duration UNFINISHED = Duration.ofHours(1);
 
     private static final String GROUP = "snapshot.storage.k8s.io";
     private static final String PLURAL = "volumesnapshots";
@@ -98,10 +101,10 @@ public final class VolumeCopies {
 
     private Copy named(EstateState estate, String member, PersistentVolumeClaim claim, String name, boolean make) {
         String claimName = claim.getMetadata().getName();
-        Copy pending = new Copy.Pending("a VolumeSnapshot of " + claimName);
+        String what = "a VolumeSnapshot of " + claimName;
         GenericKubernetesResource snapshot = snapshots(estate).withName(name).get();
         if (snapshot == null && !make) {
-            return pending;
+            return new Copy.Pending(what);
         }
         if (snapshot == null) {
             snapshot =
@@ -113,19 +116,37 @@ public final class VolumeCopies {
                 || !claimName.equals(snapshot.get("spec", "source", "persistentVolumeClaimName"))) {
             return new Copy.Impossible("the VolumeSnapshot %s is being deleted, or is of another PVC".formatted(name));
         }
-        if (Boolean.TRUE.equals(snapshot.get("status", "readyToUse"))) {
+        if (ready(snapshot)) {
             return Copy.ASSURED;
         }
-        Object error = snapshot.get("status", "error", "message");
-        if (error != null) {
-            return new Copy.Impossible(
-                    "its VolumeSnapshot has failed so far (%s)".formatted(Shortened.to(300, error.toString())));
+        // The controller tries again after each error, so only the time decides.
+        String error = Optional.ofNullable(snapshot.<Object>get("status", "error", "message"))
+                .map(text ->
+                        " (the last attempt failed, and is repeated: %s)".formatted(Shortened.to(300, text.toString())))
+                .orElse("");
+        if (unanswered(estate, snapshot)) {
+            return new Copy.Impossible("no controller or storage driver has begun its VolumeSnapshot" + error);
         }
-        // The controller writes a status also if the driver makes no snapshots. Only the driver gives the time.
+        return older(estate, snapshot, UNFINISHED)
+                ? new Copy.Impossible("its VolumeSnapshot %s was begun, but still isn't ready%s".formatted(name, error))
+                : new Copy.Pending(what + error);
+    }
+
+    /** The controller writes a status also if the driver makes no snapshots. Only the driver gives the time. */
+    private static boolean unanswered(EstateState estate, GenericKubernetesResource snapshot) {
         return snapshot.get("status", "creationTime") == null
-                        && created.plus(UNANSWERED).isBefore(estate.clock().now())
-                ? new Copy.Impossible("no controller or storage driver has begun its VolumeSnapshot")
-                : pending;
+                && !ready(snapshot)
+                && older(estate, snapshot, UNANSWERED);
+    }
+
+    private static boolean ready(GenericKubernetesResource snapshot) {
+        return Boolean.TRUE.equals(snapshot.get("status", "readyToUse"));
+    }
+
+    private static boolean older(EstateState estate, GenericKubernetesResource snapshot, Duration age) {
+        return Instant.parse(snapshot.getMetadata().getCreationTimestamp())
+                .plus(age)
+                .isBefore(estate.clock().now());
     }
 
     private static GenericKubernetesResource wanted(EstateState estate, String name, String claim) {
@@ -166,12 +187,29 @@ public final class VolumeCopies {
             boolean expired = copy.expiresAt() != null
                     && Instant.parse(copy.expiresAt()).isBefore(estate.clock().now());
             if (expired && copy.kind().equals(KeptCopy.SNAPSHOT)) {
-                deleteSnapshot(estate, copy.name());
+                own(estate, copy.name()).ifPresent(snapshot -> new SameObject<>(client, snapshot, PLURAL).delete());
             }
             if (expired || !copy.kind().equals(KeptCopy.WAL) && !exists(estate, copy)) {
                 estate.health().storage().removed(copy);
             }
         }
+    }
+
+    /**
+     * Kubernetes keeps a deleted PVC until each of its VolumeSnapshots is ready, and its member can't start meanwhile. So
+     * this deletes those that nobody makes. One that a driver has begun holds data, and stays.
+     */
+    public void releaseClaims(EstateState estate) {
+        if (estate.estate().paused()) {
+            return;
+        }
+        estate.keptCopies().stream()
+                .filter(copy -> copy.kind().equals(KeptCopy.SNAPSHOT))
+                .flatMap(copy -> own(estate, copy.name()).stream())
+                .filter(snapshot -> !snapshot.isMarkedForDeletion()
+                        && unanswered(estate, snapshot)
+                        && ofDeletedClaim(estate, snapshot))
+                .forEach(snapshot -> new SameObject<>(client, snapshot, PLURAL).deleteIfUnchanged());
     }
 
     /** The worst of them. */
@@ -183,20 +221,32 @@ public final class VolumeCopies {
                 .orElse(Copy.ASSURED);
     }
 
-    /** Deletes a VolumeSnapshot that has expired. One whose label somebody has taken off stays. */
-    private void deleteSnapshot(EstateState estate, String name) {
-        Optional.ofNullable(snapshots(estate).withName(name).get())
+    /** A VolumeSnapshot that Siaga may delete. One whose label somebody has taken off stays. */
+    private Optional<GenericKubernetesResource> own(EstateState estate, String name) {
+        return Optional.ofNullable(snapshots(estate).withName(name).get())
                 .filter(snapshot -> estate.key()
                         .policy()
-                        .equals(snapshot.getMetadata().getLabels().get(LABEL)))
-                .ifPresent(snapshot -> new SameObject<>(client, snapshot, PLURAL).delete());
+                        .equals(snapshot.getMetadata().getLabels().get(LABEL)));
+    }
+
+    private boolean ofDeletedClaim(EstateState estate, GenericKubernetesResource snapshot) {
+        return Optional.ofNullable(snapshot.<String>get("spec", "source", "persistentVolumeClaimName"))
+                .map(name -> client.persistentVolumeClaims()
+                        .inNamespace(estate.key().namespace())
+                        .withName(name)
+                        .get())
+                .filter(PersistentVolumeClaim::isMarkedForDeletion)
+                .isPresent();
     }
 
     private boolean exists(EstateState estate, KeptCopy copy) {
-        return (copy.kind().equals(KeptCopy.SNAPSHOT)
-                        ? snapshots(estate).withName(copy.name()).get()
-                        : client.persistentVolumes().withName(copy.name()).get())
-                != null;
+        if (!copy.kind().equals(KeptCopy.SNAPSHOT)) {
+            return client.persistentVolumes().withName(copy.name()).get() != null;
+        }
+        // Without a driver, a deleted VolumeSnapshot keeps its finalizer for ever.
+        return Optional.ofNullable(snapshots(estate).withName(copy.name()).get())
+                .filter(snapshot -> !snapshot.isMarkedForDeletion())
+                .isPresent();
     }
 
     private NonNamespaceOperation<

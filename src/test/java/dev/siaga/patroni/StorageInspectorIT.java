@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.api.v1alpha1.KeptCopy;
+import dev.siaga.engine.VolumeCopies;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
@@ -36,7 +37,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -123,18 +127,25 @@ class StorageInspectorIT {
         var snapshot = client.genericKubernetesResources("snapshot.storage.k8s.io/v1", "VolumeSnapshot")
                 .inNamespace(NAMESPACE)
                 .withName(estate.health().storage().copies().getFirst().name());
-        snapshot.patch(MERGE, "{\"status\": {\"readyToUse\": false}}");
+        snapshot.patch(MERGE, "{\"status\": {\"readyToUse\": false, \"error\": {\"message\": \"busy\"}}}");
+        assertTrue(assertInstanceOf(Copy.Pending.class, inspect(true).copy())
+                .what()
+                .contains("is repeated: busy"));
         clock.passes(Duration.ofMinutes(10));
         assertTrue(assertInstanceOf(Copy.Impossible.class, inspect(true).copy())
                 .why()
-                .contains("no controller"));
-        snapshot.patch(MERGE, "{\"status\": {\"error\": {\"message\": \"no default class\"}}}");
+                .matches(".*no controller.*busy.*"));
+        snapshot.patch(MERGE, "{\"status\": {\"creationTime\": \"%s\"}}".formatted(clock.now()));
+        assertInstanceOf(Copy.Pending.class, inspect(true).copy());
+        clock.passes(Duration.ofHours(1));
         assertTrue(assertInstanceOf(Copy.Impossible.class, inspect(true).copy())
                 .why()
-                .contains("no default class"));
+                .contains("still isn't ready"));
+        clock.passes(Duration.ofHours(-1));
         snapshot.patch(MERGE, "{\"status\": {\"readyToUse\": true, \"error\": null}}");
         assertEquals(Copy.ASSURED, inspect(true).copy());
         assertEachRewindNeedsItsOwnSnapshot();
+        assertOnlyASnapshotThatNobodyMakesLetsItsClaimGo();
 
         clock.passes(Duration.ofDays(6));
         inspector.expire(estate);
@@ -273,6 +284,37 @@ class StorageInspectorIT {
             assertEquals(Copy.ASSURED, rewind(Discard.Kind.REWIND, occasion));
         }
         clock.passes(Duration.ofMinutes(10));
+    }
+
+    /** The claims stay when they are deleted, because no controller takes their finalizer off here. */
+    private void assertOnlyASnapshotThatNobodyMakesLetsItsClaimGo() {
+        var snapshots = client.genericKubernetesResources("snapshot.storage.k8s.io/v1", "VolumeSnapshot")
+                .inNamespace(NAMESPACE);
+        List<String> names = List.of("unmade", "begun", "awaited");
+        names.forEach(name -> member(name, "Delete", "{}"));
+        inspect(true);
+        Map<String, String> copies = estate.keptCopies().stream()
+                .filter(copy -> names.contains(copy.member()))
+                .collect(Collectors.toMap(KeptCopy::member, KeptCopy::name));
+        snapshots
+                .withName(copies.get("begun"))
+                .patch(MERGE, "{\"status\": {\"creationTime\": \"%s\"}}".formatted(clock.now()));
+        Stream.of("data-unmade", "data-begun")
+                .forEach(claim -> client.persistentVolumeClaims()
+                        .inNamespace(NAMESPACE)
+                        .withName(claim)
+                        .delete());
+        Supplier<List<String>> left = () -> {
+            new VolumeCopies(client).releaseClaims(estate);
+            return names.stream()
+                    .filter(name -> snapshots.withName(copies.get(name)).get() != null)
+                    .toList();
+        };
+
+        clock.passes(Duration.ofMinutes(-10));
+        assertEquals(names, left.get());
+        clock.passes(Duration.ofMinutes(10));
+        assertEquals(List.of("begun", "awaited"), left.get());
     }
 
     private Storage.Inspection inspect(boolean make) {

@@ -61,7 +61,8 @@ public final class DiscardGate {
         }
         return switch (inspection.get().copy()) {
             case Copy.Assured _ -> Optional.empty();
-            case Copy.Pending(String what) -> held.copying(what);
+            // Who was asked something else has approved the act, and still expects the copy. That wait has an end.
+            case Copy.Pending(String what) -> approved && question.isEmpty() ? Optional.empty() : held.copying(what);
             case Copy.Impossible(String why) ->
                 approved ? Optional.empty() : held.asking(true, "No copy can be made: " + why);
         };

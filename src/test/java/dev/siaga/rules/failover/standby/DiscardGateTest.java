@@ -172,7 +172,16 @@ class DiscardGateTest {
 
         assertFalse(waiting(act, new Altered(pending).with(Storage.UNKNOWN).snapshot())
                 .copies());
-        assertTrue(waiting(act, approved(act, pending)).copies());
+        assertTrue(waiting(act, pending).copies());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Act.class)
+    void an_approval_ends_the_wait_for_a_copy_unless_it_answers_another_question(Act act) {
+        Snapshot pending = seen(act.given(), Mode.KEEP, Inspection.of(new Copy.Pending("a snapshot")));
+
+        assertEquals(
+                act == Act.CLAIMS_OF_STALLED_START ? "KeepingCopy" : GOES_ON, verdict(act, approved(act, pending)));
     }
 
     /** Without the attempt the copy would look possible again, and the question would come and go. */
