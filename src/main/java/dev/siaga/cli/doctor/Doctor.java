@@ -173,6 +173,9 @@ public final class Doctor {
         if (facts.conditions().containsKey("RpoCovered")) {
             asked.put("RpoCovered", "rpo in a network partition");
         }
+        if (facts.conditions().containsKey("ArchiveContinuous")) {
+            asked.put("ArchiveContinuous", "WAL archive");
+        }
         if (facts.conditions().containsKey("DnsHealthy")) {
             asked.put("DnsHealthy", "DNS");
         }
