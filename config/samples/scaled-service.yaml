@@ -1,7 +1,8 @@
 # A service with room for the users of a lost city, and Bandung's CityCluster in place of the one in estate.yaml. In Argo CD's Application:
 #   ignoreDifferences: [{group: autoscaling, kind: HorizontalPodAutoscaler, jsonPointers: [/spec/minReplicas]}]
 #   syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}
-# With Flux, leave minReplicas out.
+# In Flux's Kustomization:
+#   ignore: [{target: {group: autoscaling, kind: HorizontalPodAutoscaler}, paths: [/spec/minReplicas]}]
 apiVersion: siaga.dev/v1alpha1
 kind: CityCluster
 metadata: {name: bandung, namespace: orders}

@@ -57,4 +57,4 @@ spec:
           jsonPointers: [/spec/standby, /spec/patroni/dynamicConfiguration/standby_cluster]
         - group: postgresql.cnpg.io # where CloudNativePG runs the database
           kind: Cluster
-          jsonPointers: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected]
+          jsonPointers: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected, /spec/postgresql/parameters/archive_mode]

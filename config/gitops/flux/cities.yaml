@@ -1,7 +1,7 @@
 # The same with Flux, in a cluster of its own that holds a kubeconfig for each city: Bandung, then Surabaya, then Jakarta, which stays suspended until somebody
 # has looked at the other two: flux resume kustomization orders-jakarta. Each rollout waits for the release gate of its city, a Job that fails while a service level
 # there allows no release. What gets into the branch that is followed has passed config/gitops/check: anti-affinity, budgets, probes, resources, restricted Pods, and
-# images that were scanned. If Percona's operator or Crunchy's made the database, leave out what Siaga moves it by: docs/adopt.md says which fields.
+# images that were scanned. spec.ignore needs kustomize-controller 1.9. Keep the ignored fields in Git: docs/gitops.md says why.
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository
 metadata: {name: siaga, namespace: flux-system}
@@ -44,7 +44,14 @@ spec:
   timeout: 30m
   sourceRef: {kind: GitRepository, name: siaga}
   path: config/samples/complete/bandung
-  prune: false # a database is not deleted because a file was
+  prune: false # neither a database nor its fence is deleted because a file was
+  ignore: # Siaga moves the primary by these fields
+    - target: {group: postgresql.cnpg.io, kind: Cluster}
+      paths: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected, /spec/postgresql/parameters/archive_mode]
+    - target: {group: pgv2.percona.com, kind: PerconaPGCluster}
+      paths: [/spec/standby, /spec/patroni/dynamicConfiguration/standby_cluster]
+    - target: {group: postgres-operator.crunchydata.com, kind: PostgresCluster}
+      paths: [/spec/standby, /spec/patroni/dynamicConfiguration/standby_cluster]
   wait: true
   kubeConfig: {secretRef: {name: bandung}}
 ---
@@ -83,7 +90,14 @@ spec:
   timeout: 30m
   sourceRef: {kind: GitRepository, name: siaga}
   path: config/samples/complete/surabaya
-  prune: false # a database is not deleted because a file was
+  prune: false # neither a database nor its fence is deleted because a file was
+  ignore: # Siaga moves the primary by these fields
+    - target: {group: postgresql.cnpg.io, kind: Cluster}
+      paths: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected, /spec/postgresql/parameters/archive_mode]
+    - target: {group: pgv2.percona.com, kind: PerconaPGCluster}
+      paths: [/spec/standby, /spec/patroni/dynamicConfiguration/standby_cluster]
+    - target: {group: postgres-operator.crunchydata.com, kind: PostgresCluster}
+      paths: [/spec/standby, /spec/patroni/dynamicConfiguration/standby_cluster]
   wait: true
   kubeConfig: {secretRef: {name: surabaya}}
 ---
@@ -125,6 +139,13 @@ spec:
   timeout: 30m
   sourceRef: {kind: GitRepository, name: siaga}
   path: config/samples/complete/jakarta
-  prune: false # a database is not deleted because a file was
+  prune: false # neither a database nor its fence is deleted because a file was
+  ignore: # Siaga moves the primary by these fields
+    - target: {group: postgresql.cnpg.io, kind: Cluster}
+      paths: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected, /spec/postgresql/parameters/archive_mode]
+    - target: {group: pgv2.percona.com, kind: PerconaPGCluster}
+      paths: [/spec/standby, /spec/patroni/dynamicConfiguration/standby_cluster]
+    - target: {group: postgres-operator.crunchydata.com, kind: PostgresCluster}
+      paths: [/spec/standby, /spec/patroni/dynamicConfiguration/standby_cluster]
   wait: true
   kubeConfig: {secretRef: {name: jakarta}}

@@ -41,11 +41,6 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                 #   1. Install Siaga's component cloudnativepg.
                 #   2. Patch each city's Cluster with what this command prints if you add --cluster-patch=CITY.
                 #      The patch restarts the instances, so take one city at a time, and the primary city last.
-                # With GitOps, keep spec.paused and spec.switchover of the FailoverPolicy out of Git. For Argo CD, add to the Application:
-                #   ignoreDifferences:
-                #     - {group: siaga.dev, kind: FailoverPolicy, jsonPointers: [/metadata/finalizers]}
-                #     - {group: postgresql.cnpg.io, kind: Cluster, jsonPointers: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected]}
-                #   syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}
                 %s%s%s%s%s---
                 # Lets the operator change the Cluster.
                 apiVersion: rbac.authorization.k8s.io/v1
@@ -55,7 +50,8 @@ record InitCloudNativePg(String estate, List<String> cities, Map<String, FoundCl
                 subjects:
                   - {kind: ServiceAccount, name: siaga, namespace: %s}
                 """.formatted(
-                        Stream.concat(Stream.of(profile.choice()), notes.stream())
+                        Stream.of(GitOpsAdvice.forCloudNativePg(), List.of(profile.choice()), notes)
+                                .flatMap(List::stream)
                                 .map(note -> "# " + Words.printable(note) + "\n")
                                 .collect(Collectors.joining()),
                         InitManifests.policy(

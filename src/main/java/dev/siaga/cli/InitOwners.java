@@ -6,19 +6,10 @@ import dev.siaga.cli.doctor.Known;
 import dev.siaga.rules.failover.model.Timing;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What {@code init} says of the operators that made the Patroni clusters: comments in the manifests, with the lines to copy. */
 final class InitOwners {
-    /** What Siaga itself writes there: a finalizer, which keeps a policy until its estate is handed back. */
-    private static final String FINALIZERS =
-            "{group: siaga.dev, kind: FailoverPolicy, jsonPointers: [/metadata/finalizers]}";
-
-    /** What Siaga changes in the resource whenever the primary moves. */
-    private static final List<String> MOVED =
-            List.of("spec.standby", "spec.patroni.dynamicConfiguration.standby_cluster");
-
     private InitOwners() {}
 
     /** How Patroni is reached, where its maker always gives it certificates. */
@@ -39,26 +30,9 @@ final class InitOwners {
 
     /** What holds in every city. */
     static List<String> notes(Maker maker) {
-        return Stream.of(ofMaker(maker), gitOps(maker)).flatMap(List::stream).toList();
-    }
-
-    private static List<String> gitOps(Maker maker) {
-        boolean moved = maker.moves() == Maker.Moves.BY_RESOURCE;
-        String ignored = moved ? FINALIZERS + ", " + ignored(maker) : FINALIZERS;
-        return List.of(
-                "With GitOps, keep spec.paused and spec.switchover of the FailoverPolicy out of Git. For Argo CD, add to the Application:",
-                "  ignoreDifferences: [%s]".formatted(ignored),
-                "  syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}");
-    }
-
-    private static String ignored(Maker maker) {
-        return "{group: %s, kind: %s, jsonPointers: [%s]}"
-                .formatted(
-                        maker.kind().group(),
-                        maker.kind().name(),
-                        MOVED.stream()
-                                .map(field -> "/" + field.replace('.', '/'))
-                                .collect(Collectors.joining(", ")));
+        return Stream.of(ofMaker(maker), GitOpsAdvice.forPatroni(maker))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<String> ofMaker(Maker maker) {
@@ -68,14 +42,8 @@ final class InitOwners {
                         "Zalando's operator made these Patroni clusters. Siaga changes none of its postgresql resources, so GitOps has nothing to ignore there.",
                         "Leave spec.standby of each as it is, also after a failover: adding or removing it restarts the members.");
             case PERCONA, CRUNCHY ->
-                List.of(
-                        "%s's operator made these Patroni clusters. Siaga moves the primary by %s of its %s."
-                                .formatted(
-                                        maker.word(),
-                                        MOVED.getFirst(),
-                                        maker.kind().name()),
-                        "GitOps must leave alone: %s.".formatted(String.join(", ", MOVED)),
-                        "For Flux: leave them out of the manifest, and set spec.standby of a new city with kubectl patch.");
+                List.of("%s's operator made these Patroni clusters. Siaga moves the primary by spec.standby of its %s."
+                        .formatted(maker.word(), maker.kind().name()));
             case NONE, STACKGRES -> List.of();
         };
     }
