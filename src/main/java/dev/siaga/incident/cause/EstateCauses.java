@@ -180,6 +180,14 @@ final class EstateCauses {
                         "%s isn't managed by Siaga yet".formatted(estate.policy()),
                         decision.message() + ". Until then no city takes over from another",
                         Severity.SEV3));
+            case LOST_FENCE ->
+                Optional.of(held(
+                        estate,
+                        seen,
+                        "%s has lost its fence".formatted(estate.policy()),
+                        "the FailoverPolicy or the permit of the primary city was deleted, so no city would take over. Apply the policy there again, or delete it in all cities. "
+                                + decision.message(),
+                        Severity.SEV2));
             case WRITES, WRITES_BY_POLICY ->
                 Optional.of(held(
                         estate,

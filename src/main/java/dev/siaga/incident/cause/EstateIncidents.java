@@ -60,7 +60,7 @@ public class EstateIncidents {
 
     private Duration patience(BlockedOnHuman standstill) {
         return switch (standstill) {
-            case NOTHING, WRITES -> silentAfter;
+            case NOTHING, LOST_FENCE, WRITES -> silentAfter;
             case WRITES_BY_POLICY -> Duration.ZERO;
             case GUARD -> unguardedAfter;
         };

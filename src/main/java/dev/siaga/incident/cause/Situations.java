@@ -114,10 +114,14 @@ record Situations(
         return findings.getOrDefault(city, CityFindings.NONE);
     }
 
-    /** Until when what begins in a city is told by the incident of the last failover, out of that city. */
+    /**
+     * Until when what begins in a city is told by the incident of the last failover, out of that city. Not its silence after it has come back: that
+     * incident may have ended, and the city may have lost its policy and its fence.
+     */
     Instant toldByFailover(City city) {
         return lastMove.filter(move ->
                         move.failover() && !move.sameCity() && move.from().equals(Optional.of(city)))
+                .filter(move -> !move.reported() || beacons.containsKey(city))
                 .map(move -> move.promotedAt().orElse(move.startedAt()).plus(NEWS))
                 .orElse(Instant.MIN);
     }

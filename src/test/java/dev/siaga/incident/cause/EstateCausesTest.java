@@ -14,6 +14,8 @@ import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.SynchronousEstate;
 import dev.siaga.operator.OperatorClock;
+import dev.siaga.rules.failover.FailoverDecider;
+import dev.siaga.rules.failover.Given;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.FailoverDecision.Hold;
 import dev.siaga.rules.failover.model.Permit;
@@ -169,6 +171,32 @@ class EstateCausesTest {
 
         assertEquals("held/orders/0", cause.key());
         assertEquals(Severity.SEV3, cause.severity());
+    }
+
+    @Test
+    void an_estate_whose_primary_city_has_lost_its_policy_is_an_alarm() {
+        Snapshot seen = retired().snapshot();
+
+        Cause cause = EstateCauses.held(KEY, seen, FailoverDecider.decide(seen)).orElseThrow();
+
+        assertEquals(Severity.SEV2, cause.severity());
+        assertEquals("orders has lost its fence", cause.title());
+    }
+
+    @Test
+    void but_not_for_a_city_whose_own_policy_was_just_applied_again() {
+        Snapshot seen = retired().permit(new Permit.Absent()).snapshot();
+
+        Cause cause = EstateCauses.held(KEY, seen, FailoverDecider.decide(seen)).orElseThrow();
+
+        assertEquals(Severity.SEV3, cause.severity());
+    }
+
+    private static Given retired() {
+        return Given.in(BANDUNG)
+                .vacantFor(LONG)
+                .record(Given.record(1, JAKARTA).retire())
+                .without(JAKARTA);
     }
 
     @Test

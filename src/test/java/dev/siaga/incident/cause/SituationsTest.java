@@ -105,6 +105,21 @@ class SituationsTest {
     }
 
     @Test
+    void anOldPrimaryCityThatFallsSilentAfterItsReturnHasAnIncidentOfItsOwn() {
+        documents.put("holder", holder(BANDUNG, 2));
+        documents.put("epoch", epoch(BANDUNG, 2));
+        documents.put("moves/1", move("jakarta", "bandung", "HolderLost").replace("}", ",\"divergedBytes\":0}"));
+        hear(JAKARTA, "UNKNOWN", 0, "");
+        Row.Seen cloned = assertInstanceOf(Row.Seen.class, rows().get("city-down/orders/jakarta"));
+
+        documents.remove("cities/jakarta");
+        Row.Seen silent = assertInstanceOf(Row.Seen.class, rows().get("city-down/orders/jakarta"));
+
+        assertEquals(Instant.parse("2026-11-20T11:01:00Z"), cloned.told());
+        assertEquals(Instant.MIN, silent.told());
+    }
+
+    @Test
     void aReportingDatabaseThatIsDownInOneCity() {
         hear(JAKARTA, "PRIMARY", 2, found("reporting", "Available"));
         hear(BANDUNG, "STANDBY", 2, found("reporting", "NotAvailable"));

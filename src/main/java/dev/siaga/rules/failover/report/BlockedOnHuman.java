@@ -16,6 +16,8 @@ public enum BlockedOnHuman {
     NOTHING,
     /** The estate's first guard: its primary works, and no other city would take over. */
     GUARD,
+    /** The same for an estate that had its fence, and lost it while this city still manages it: somebody may have pruned a policy. */
+    LOST_FENCE,
     /** All writes, if it lasts. */
     WRITES,
     /** All writes, at once: the policy wants a human to decide. */
@@ -34,7 +36,7 @@ public enum BlockedOnHuman {
         };
         return switch (lasting) {
             case NOTHING -> NOTHING;
-            case GUARD -> unguarded(seen, quorum);
+            case GUARD, LOST_FENCE -> unguarded(seen, quorum);
             case WRITES, WRITES_BY_POLICY -> nobodyWrites(seen, quorum) ? lasting : NOTHING;
         };
     }
@@ -43,7 +45,11 @@ public enum BlockedOnHuman {
         if (seen.estate().dryRun() || quorum.holder().isPresent()) {
             return NOTHING;
         }
-        return Adoption.orphaned(seen, quorum) ? WRITES : GUARD;
+        if (Adoption.orphaned(seen, quorum)) {
+            return WRITES;
+        }
+        // A policy that is applied again has no permit yet, and may wait long for the other cities' policies.
+        return quorum.epoch().isPresent() && !(seen.permit() instanceof Permit.Absent) ? LOST_FENCE : GUARD;
     }
 
     private static boolean nobodyWrites(Snapshot seen, Quorum.Reachable quorum) {

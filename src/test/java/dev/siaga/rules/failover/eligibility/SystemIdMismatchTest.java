@@ -245,7 +245,7 @@ class SystemIdMismatchTest {
     @Test
     void a_human_is_called_if_nothing_streams_from_a_primary_that_was_let_go() {
         Given letGo = letGo(Given.in(BANDUNG)).without(JAKARTA);
-        assertEquals(BlockedOnHuman.GUARD, BlockedOnHuman.of(letGo.snapshot(), letGo.decision()));
+        assertEquals(BlockedOnHuman.LOST_FENCE, BlockedOnHuman.of(letGo.snapshot(), letGo.decision()));
         assertEquals(SiagaLevel.SIAGA_2, AlertLevel.of(letGo.snapshot()).level());
 
         assertDecides("Hold AdoptionAwaitsCities", streamless(letGo));
