@@ -39,7 +39,12 @@ public class Couriers {
             case Sink.Teams s ->
                 (notice, key) -> webhook.json(s.url().text(), s.access(), key, TeamsMessage.of(notice));
             case Sink.Telegram s ->
-                (notice, key) -> webhook.json(TelegramMessage.url(s), s.access(), key, TelegramMessage.of(s, notice));
+                (notice, key) -> webhook.json(
+                        TelegramMessage.url(s),
+                        s.access(),
+                        key,
+                        TelegramMessage.of(s, notice),
+                        TelegramMessage::remedy);
             case Sink.CloudEvents s ->
                 (notice, key) ->
                         webhook.cloudEvent(s.url().toString(), s.access(), key, Payloads.cloudEvent(notice, key));

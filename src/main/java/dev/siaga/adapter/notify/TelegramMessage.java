@@ -2,8 +2,11 @@ package dev.siaga.adapter.notify;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.siaga.adapter.wire.Fields;
+import dev.siaga.adapter.wire.MalformedAnswer;
 import dev.siaga.rules.incident.Notice;
 import dev.siaga.rules.words.Shortened;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A notice for {@code sendMessage} of Telegram's Bot API. Without {@code parse_mode}, nothing in it is markup. */
@@ -35,6 +38,18 @@ final class TelegramMessage {
         sink.topic().ifPresent(topic -> message.put("message_thread_id", topic));
         message.putObject("link_preview_options").put("is_disabled", true);
         return message;
+    }
+
+    /** A group gets a new ID when it becomes a supergroup, and Telegram's refusal has that number. */
+    static Optional<String> remedy(byte[] refusal) {
+        try {
+            return Fields.parse(refusal).object("parameters").stream()
+                    .flatMapToLong(parameters -> parameters.number("migrate_to_chat_id").stream())
+                    .mapToObj(chat -> "the group has become a supergroup, so set chatId to " + chat)
+                    .findFirst();
+        } catch (MalformedAnswer _) {
+            return Optional.empty();
+        }
     }
 
     private static String plain(String text) {

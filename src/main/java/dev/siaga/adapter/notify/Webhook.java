@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -41,11 +42,16 @@ final class Webhook {
     }
 
     Receipt json(String url, SinkAccess access, String key, JsonNode body) {
-        return post(() -> api(access).json(url, authorization(access), key, bytes(body)));
+        return json(url, access, key, body, _ -> Optional.empty());
+    }
+
+    /** @param remedy what to do about a refusal with that body. It must quote no text of it */
+    Receipt json(String url, SinkAccess access, String key, JsonNode body, Function<byte[], Optional<String>> remedy) {
+        return post(() -> api(access).json(url, authorization(access), key, bytes(body)), remedy);
     }
 
     Receipt cloudEvent(String url, SinkAccess access, String key, JsonNode body) {
-        return post(() -> api(access).cloudEvent(url, authorization(access), key, bytes(body)));
+        return post(() -> api(access).cloudEvent(url, authorization(access), key, bytes(body)), _ -> Optional.empty());
     }
 
     /** What is there, if anything is. */
@@ -67,7 +73,7 @@ final class Webhook {
         });
     }
 
-    private Receipt post(Supplier<Response> call) {
+    private Receipt post(Supplier<Response> call, Function<byte[], Optional<String>> remedy) {
         AtomicReference<Optional<Duration>> retryAfter = new AtomicReference<>(Optional.empty());
         HttpOutcome outcome = exchange.perform(
                 () -> {
@@ -81,7 +87,9 @@ final class Webhook {
             case HttpOutcome.Replied(int status, byte[] _) when status / 100 == 2 -> new Receipt.Accepted();
             case HttpOutcome.Replied(int status, byte[] body)
             when status >= 500 || PATIENCE.contains(status) -> new Receipt.Later("status " + status, retryAfter.get());
-            case HttpOutcome.Replied(int status, byte[] _) -> new Receipt.Refused("status " + status);
+            case HttpOutcome.Replied(int status, byte[] body) ->
+                new Receipt.Refused("status " + status
+                        + remedy.apply(body).map(": "::concat).orElse(""));
         };
     }
 

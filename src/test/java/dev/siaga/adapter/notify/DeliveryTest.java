@@ -243,6 +243,23 @@ class DeliveryTest {
                 message.path("text").asText().lines().toList().get(1));
     }
 
+    @Test
+    void of_telegrams_refusal_only_the_new_id_of_a_group_is_reported() {
+        var telegram =
+                new Sink.Telegram(receiver.url(), new Secret("12:ab"), "-42", OptionalLong.empty(), SinkAccess.OPEN);
+
+        receiver.answerWith(400, """
+                {"ok": false, "description": "upgraded", "parameters": {"migrate_to_chat_id": -1001234567890}}""");
+        assertEquals(
+                new Receipt.Refused("status 400: the group has become a supergroup, so set chatId to -1001234567890"),
+                deliver(telegram));
+        for (String other :
+                List.of("{\"parameters\": {\"migrate_to_chat_id\": \"text\"}}", "{\"ok\": false}", "<html>", "")) {
+            receiver.answerWith(400, other);
+            assertEquals(new Receipt.Refused("status 400"), deliver(telegram));
+        }
+    }
+
     private Receipt deliver(Sink sink) {
         return couriers.to(sink).deliver(notice(), KEY);
     }

@@ -25,6 +25,7 @@ public final class Receiver implements AutoCloseable {
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private volatile int status = 200;
     private volatile boolean hanging;
+    private volatile byte[] answerBody = {};
     private volatile Map<String, String> answerHeaders = Map.of();
 
     private final String host;
@@ -55,6 +56,11 @@ public final class Receiver implements AutoCloseable {
         answerHeaders = headers;
     }
 
+    public void answerWith(int code, String body) {
+        status = code;
+        answerBody = body.getBytes(StandardCharsets.UTF_8);
+    }
+
     /** Takes requests in and never answers. */
     public void hang() {
         hanging = true;
@@ -80,7 +86,11 @@ public final class Receiver implements AutoCloseable {
                 closing.await();
             }
             answerHeaders.forEach(exchange.getResponseHeaders()::set);
-            exchange.sendResponseHeaders(code, -1);
+            byte[] answer = answerBody;
+            exchange.sendResponseHeaders(code, answer.length == 0 ? -1 : answer.length);
+            if (answer.length > 0) {
+                exchange.getResponseBody().write(answer);
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
