@@ -91,18 +91,19 @@ class CityCostIT {
 
         opencost();
 
-        var expected = new Costs("USD", 49.44, 6.96, List.of(new ServiceCost("api", 6.72)), null);
+        var expected = new Costs("USD", 49.68, 6.96, List.of(new ServiceCost("api", 6.72)), null);
         soon().untilAsserted(() ->
                 assertEquals(expected, city("jakarta").get().getStatus().costs()));
         assertEquals("True Measured", known("jakarta"));
         assertEquals(
-                49.44 * 16000,
+                49.68 * 16000,
                 metrics.get("siaga.city.cost.per.day")
                         .tags("namespace", sample.namespace(), "city", "jakarta", "currency", "IDR")
                         .gauge()
                         .value(),
                 1e-3);
         soon().until(() -> beacon("jakarta").contains("\"costs\":{\"currency\":\"USD\""));
+        assertTrue(beacon("jakarta").contains("\"gigabyteOut\":0.12"), beacon("jakarta"));
     }
 
     @Test
@@ -140,7 +141,7 @@ class CityCostIT {
                 != null;
     }
 
-    /** Two Nodes, a database with a disk, a service, and a load balancer; two jobs scrape what Node a costs. */
+    /** Two Nodes, a database with a disk, a service, a load balancer, and a disk of two Pods; two jobs scrape what Node a costs. */
     private void opencost() {
         page.set("node_total_hourly_cost{node=\"a\",instance=\"a\"}", 0.5);
         page.set("node_total_hourly_cost{node=\"a\",instance=\"again\"}", 0.5);
@@ -152,6 +153,12 @@ class CityCostIT {
         page.set("kubecost_load_balancer_cost{service_name=\"api\"}", 0.05);
         page.set("pv_hourly_cost{persistentvolume=\"pv\"}", 0.0001);
         allocation("pod_pvc_allocation", "orders-db-0", "persistentvolume=\"pv\"", 100 * (double) (1L << 30));
+        page.set("pv_hourly_cost{persistentvolume=\"shared\"}", 0.0001);
+        for (String pod : List.of("files-1", "files-2")) {
+            allocation("pod_pvc_allocation", pod, "persistentvolume=\"shared\"", 50 * (double) (1L << 30));
+        }
+        page.set("kubecost_network_region_egress_cost", 0.01);
+        page.set("kubecost_network_internet_egress_cost", 0.12);
         allocation("container_cpu_allocation", "orders-db-0", "container=\"patroni\",node=\"a\"", 2);
         allocation(
                 "container_memory_allocation_bytes",

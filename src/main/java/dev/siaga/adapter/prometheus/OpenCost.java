@@ -27,9 +27,9 @@ public final class OpenCost {
                 + " + (" + disks(those) + " or vector(0))";
     }
 
-    /** A gigabyte that leaves for another region. */
+    /** A gigabyte that leaves for another city. That may be in another cloud, where the price between regions doesn't apply. */
     public static String gigabyteOut() {
-        return "max(kubecost_network_region_egress_cost)";
+        return "max(kubecost_network_internet_egress_cost)";
     }
 
     /** A Pod's name may hold dots. */
@@ -42,8 +42,9 @@ public final class OpenCost {
                 .formatted(allocated, unit, price);
     }
 
+    /** OpenCost divides a volume among the Pods that mount it. */
     private static String disks(String those) {
-        return "sum(max by (persistentvolume) (pod_pvc_allocation%s)%s * on (persistentvolume) group_left () max by (persistentvolume) (pv_hourly_cost))"
+        return "sum(max by (persistentvolume, pod) (pod_pvc_allocation%s)%s * on (persistentvolume) group_left () max by (persistentvolume) (pv_hourly_cost))"
                 .formatted(those, GIBIBYTE);
     }
 }
