@@ -13,6 +13,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.cli.WrittenManifestsIT",
             "dev.siaga.cli.AdoptAndUninstallIT",
             "dev.siaga.cli.AdoptMakersIT",
+            "dev.siaga.cli.ClusterChecksIT",
             "dev.siaga.cli.KubeconfigIT",
             "dev.siaga.cli.FenceIT",
             "dev.siaga.cli.SwitchoverCommandIT",
