@@ -7,7 +7,7 @@ metadata:
   name: siaga-cloudnativepg
   annotations:
     # Grows with every change of the text below. An operator puts right a policy of its own or an earlier revision and leaves a later one alone.
-    siaga.dev/revision: "2"
+    siaga.dev/revision: "3"
 spec:
   failurePolicy: Fail
   paramKind: {apiVersion: coordination.k8s.io/v1, kind: Lease}
@@ -32,6 +32,11 @@ spec:
       expression: "request.resource.resource == 'leases' ? object.?spec.holderIdentity.orValue('') : ''"
     - name: cluster
       expression: "request.resource.resource == 'clusters'"
+    # Flux sends a whole manifest as a dry run, with the fields that it ignores. After a failover that would fail at every reconciliation.
+    - name: stored
+      expression: "variables.cluster && !request.dryRun"
+    - name: gitOps
+      expression: "request.options.?fieldManager.orValue('') in ['kustomize-controller', 'helm-controller', 'argocd-controller']"
     - name: replica
       expression: "has(object.spec.replica) && (has(object.spec.replica.enabled) ? object.spec.replica.enabled : object.spec.replica.?primary.orValue('') != (object.spec.replica.?self.orValue('') == '' ? object.metadata.name : object.spec.replica.self))"
     - name: wasPrimary
@@ -44,9 +49,12 @@ spec:
       messageExpression: "'this instance may not be primary: ' + (variables.primary ? 'the permit of its city ends at ' + string(variables.until) : 'its city has no valid permit')"
     - expression: "variables.holder == '' || variables.member == '' || variables.holder == variables.member"
       message: "this instance may not be primary: it may lack acknowledged writes that other cities have, so Siaga compares them first"
-    - expression: "!variables.cluster || variables.replica || variables.wasPrimary || variables.primary && !variables.switchover"
+    - expression: "!variables.stored || variables.replica || variables.wasPrimary || variables.primary && !variables.switchover"
       message: "a city without a permit must stay a replica cluster: ask for a switchover with spec.switchover of the FailoverPolicy, and let GitOps ignore spec.replica"
-    - expression: "!variables.cluster || !variables.replica || !variables.wasPrimary || !variables.primary || variables.switchover"
+    - expression: "!variables.stored || !variables.replica || !variables.wasPrimary || !variables.primary || variables.switchover"
       message: "this city is primary, and replica mode would stop its writes: ask for a switchover with spec.switchover of the FailoverPolicy, and let GitOps ignore spec.replica"
+    # A city that has stopped receiving WAL for a failover must not reconnect. Even a tool that ignores the field writes what it read a moment ago.
+    - expression: "!variables.stored || !variables.gitOps || oldObject == null || !variables.replica || variables.wasPrimary || object.spec.replica.source == oldObject.spec.replica.source"
+      message: "Siaga chooses the source of this replica cluster: let GitOps ignore spec.replica"
     - expression: "!variables.cluster || !variables.hadAgent || object.metadata.?annotations[?'cnpg.io/podPatch'].orValue('').contains('siaga-agent')"
       message: "without the container siaga-agent in cnpg.io/podPatch nothing stops an old primary: delete the FailoverPolicy before you remove it"
