@@ -11,7 +11,7 @@ import java.util.Optional;
  * Something that reached an inbox.
  *
  * @param at when it came (RFC 3339)
- * @param to the path of a request such as {@code /pager}, or the address of a mail
+ * @param to the path of a request such as {@code /pager}, or all recipients of a mail, with commas between
  * @param key what makes it known when it comes again: the Idempotency-Key of a request, the Message-ID of a mail
  * @param subject of a mail; empty for a request
  * @param body as it came

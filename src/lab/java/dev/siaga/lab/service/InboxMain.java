@@ -1,13 +1,14 @@
 package dev.siaga.lab.service;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.icegreen.greenmail.mail.MailAddress;
+import com.icegreen.greenmail.mail.MovingMessage;
+import com.icegreen.greenmail.user.UserException;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
-import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
 /**
  * Where pages, chat messages, events and mail of a city end, as a program: an HTTP server that takes a POST to any path, and an SMTP server.
@@ -29,7 +31,6 @@ import java.util.concurrent.Executors;
  */
 public final class InboxMain {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration MAIL_READ_EVERY = Duration.ofMillis(100);
     private static final int MAIL_TAKEN = 250;
 
     private final List<Delivery> deliveries = new ArrayList<>();
@@ -106,20 +107,30 @@ public final class InboxMain {
         }
     }
 
-    private void readMail(int port) throws MessagingException, IOException, InterruptedException {
+    /** GreenMail hands a mail over once for each of its recipients. */
+    private void readMail(int port) throws UserException {
         var smtp = new GreenMail(new ServerSetup(port, "0.0.0.0", ServerSetup.PROTOCOL_SMTP));
+        var everybody = smtp.getUserManager().createUser("inbox@example.org", "inbox", "inbox");
+        smtp.getUserManager().setMessageDeliveryHandler((mail, recipient) -> {
+            if (recipient.equals(mail.getToAddresses().iterator().next())) {
+                try {
+                    record(mail(mail));
+                } catch (IOException e) {
+                    throw new MessagingException("the mail can't be read", e);
+                }
+            }
+            return everybody;
+        });
         smtp.start();
         System.out.println("taking requests and mail");
-        for (int read = 0; ; Thread.sleep(MAIL_READ_EVERY)) {
-            var all = smtp.getReceivedMessages();
-            for (; read < all.length; read++) {
-                record(mail(all[read]));
-            }
-        }
     }
 
-    private static Delivery mail(MimeMessage message) throws MessagingException, IOException {
-        var to = message.getRecipients(Message.RecipientType.TO)[0].toString();
+    private static Delivery mail(MovingMessage mail) throws MessagingException, IOException {
+        var message = mail.getMessage();
+        var to = mail.getToAddresses().stream()
+                .map(MailAddress::getEmail)
+                .sorted()
+                .collect(Collectors.joining(", "));
         return new Delivery(
                 Instant.now().toString(),
                 to,
