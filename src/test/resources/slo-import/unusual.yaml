@@ -29,3 +29,7 @@ spec: {target: "99", window: 30m, indicator: {bool_gauge: {metric: up}}}
 apiVersion: pyrra.dev/v1alpha1
 metadata: {name: 订单}
 spec: {target: "99", window: 4w, indicator: {bool_gauge: {metric: up}}}
+---
+apiVersion: pyrra.dev/v1alpha1
+metadata: {name: a-name-of-sixty-three-characters-leaves-no-room-for-a-suffix-xy}
+spec: {target: "50", window: 1h, indicator: {bool_gauge: {metric: up}}}

@@ -1,17 +1,19 @@
 package dev.siaga.cli;
 
-import dev.siaga.adapter.wire.MalformedAnswer;
-import dev.siaga.adapter.wire.WrittenText;
+import dev.siaga.adapter.wire.WrittenYaml;
 import dev.siaga.cli.imports.ImportedLevels;
+import dev.siaga.cli.imports.ManifestYaml;
+import dev.siaga.cli.imports.YamlDocuments;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,7 +28,6 @@ import picocli.CommandLine.Spec;
             "What can't be converted is reported on standard error. It contacts no cluster: read what it wrote, then apply it."
         })
 final class SloImport implements Callable<Integer> {
-    private static final int LONGEST_LINE = 2048;
     private static final String UNKNOWN = "http://CHANGE-ME:9090";
 
     @Spec
@@ -46,13 +47,7 @@ final class SloImport implements Callable<Integer> {
         ImportedLevels imported = read();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        // As people write manifests: quotes only where they are needed.
-        var yaml = new Dump(DumpSettings.builder()
-                .setExplicitStart(true)
-                .setDefaultFlowStyle(FlowStyle.BLOCK)
-                .setWidth(LONGEST_LINE)
-                .build());
-        imported.manifests().forEach(manifest -> out.print(yaml.dumpToString(manifest)));
+        imported.manifests().forEach(manifest -> out.print(ManifestYaml.of(manifest)));
         out.flush();
         imported.lost().forEach(line -> err.println(Words.printable(line)));
         if (prometheus.equals(UNKNOWN) && !imported.manifests().isEmpty()) {
@@ -64,20 +59,24 @@ final class SloImport implements Callable<Integer> {
     }
 
     private ImportedLevels read() {
-        try {
-            byte[] text = file.toString().equals("-") ? System.in.readAllBytes() : Files.readAllBytes(file);
-            String name = file.toString();
-            return ImportedLevels.of(WrittenText.normalized(name, WrittenText.decoded(name, text)), prometheus);
+        try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
+            return ImportedLevels.of(YamlDocuments.text(in), prometheus);
+        } catch (CharacterCodingException _) {
+            throw new Problem(file + " is binary, or in another encoding: save the file as UTF-8");
         } catch (NoSuchFileException _) {
             throw new Problem(file + " can't be read: there is no such file");
         } catch (IOException e) {
             throw new Problem("%s can't be read: %s".formatted(file, e.getMessage()));
-        } catch (MalformedAnswer e) {
-            throw new Problem(e.getMessage());
+        } catch (MarkedYamlEngineException e) {
+            throw new Problem(Words.printable(WrittenYaml.trouble(file.toString(), e)));
+        } catch (ReaderException e) {
+            throw new Problem(
+                    "%s has the character U+%04X, which YAML doesn't allow: remove it, or save the file as UTF-8"
+                            .formatted(file, e.getCodePoint()));
         } catch (YamlEngineException e) {
             throw new Problem("%s is no YAML: %s".formatted(file, e.getMessage()));
         } catch (IllegalArgumentException e) {
-            throw new Problem("%s: %s".formatted(file, e.getMessage()));
+            throw new Problem(Words.printable("%s: %s".formatted(file, e.getMessage())));
         }
     }
 }

@@ -22,7 +22,9 @@ class ImportEncodingsTest {
     private Path folder;
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"NO_BREAK_SPACES", "FULL_WIDTH"})
     void a_file_gives_the_same_result_however_it_was_saved(SavedFile saved) throws IOException {
         String clean = Files.readString(SLOTH);
 
@@ -36,7 +38,7 @@ class ImportEncodingsTest {
     void an_encoding_that_cannot_be_known_is_named() throws IOException {
         String text = Files.readString(SLOTH);
 
-        assertTrue(imported(text.getBytes(StandardCharsets.UTF_16LE)).contains("UTF-16 without a byte order mark"));
+        assertTrue(imported(text.getBytes(StandardCharsets.UTF_16LE)).contains("U+0000"));
         assertTrue(imported((text + "# café\n").getBytes(StandardCharsets.ISO_8859_1))
                 .contains("save the file as UTF-8"));
     }
@@ -46,6 +48,22 @@ class ImportEncodingsTest {
         String text = Files.readString(SLOTH).replace("Orders are taken.", "订单： 可用");
 
         assertTrue(imported(text.getBytes(StandardCharsets.UTF_8)).contains("订单： 可用"));
+    }
+
+    @Test
+    void a_label_value_keeps_characters_that_look_like_ascii() throws IOException {
+        String job = "job=\"Ｏｒｄｅｒｓ\"";
+        String text = Files.readString(SLOTH).replace("job=\"orders\"", job);
+
+        assertTrue(imported(text.getBytes(StandardCharsets.UTF_8)).contains(job));
+    }
+
+    @Test
+    void joined_files_may_each_have_a_byte_order_mark() throws IOException {
+        String one = Character.toString(0xFEFF) + "# A comment.\n" + Files.readString(SLOTH);
+        String both = one + "---\n" + one.replace("orders-api", "carts");
+
+        assertTrue(imported(both.getBytes(StandardCharsets.UTF_8)).contains("name: carts-latency"));
     }
 
     private String imported(byte[] file) throws IOException {

@@ -94,7 +94,7 @@ class WrittenManifestsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sloth", "pyrra", "openslo", "unusual"})
+    @ValueSource(strings = {"sloth", "pyrra", "openslo", "openslo-with-alerts", "unusual"})
     void the_api_server_accepts_what_is_imported(String name) {
         String written = accepted(imported(name));
 

@@ -63,7 +63,7 @@ public final class WrittenYaml {
                     .loadAllFromString(text)
                     .forEach(documents::add);
         } catch (MarkedYamlEngineException e) {
-            throw new MalformedAnswer(trouble(name, text, e));
+            throw new MalformedAnswer(trouble(name, e));
         } catch (ReaderException e) {
             int at = text.indexOf(e.getCodePoint());
             throw new MalformedAnswer("%s, line %d: the character U+%04X isn't allowed in YAML: remove it"
@@ -83,7 +83,8 @@ public final class WrittenYaml {
                 : new WrittenYaml(name).node(documents.getFirst(), 0);
     }
 
-    private static String trouble(String name, String text, MarkedYamlEngineException e) {
+    /** A syntax error in one line. */
+    public static String trouble(String name, MarkedYamlEngineException e) {
         int line = e.getProblemMark()
                 .or(e::getContextMark)
                 .map(mark -> mark.getLine() + 1)

@@ -9,6 +9,7 @@ import dev.siaga.rules.slo.Indicator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The counter behind a query. Others ask for a rate or an increase over a window, already summed; Siaga sums and takes windows itself, and wants to know
@@ -16,6 +17,9 @@ import java.util.Set;
  */
 final class Counter {
     private static final Set<String> RATES = Set.of("rate", "irate", "increase");
+    private static final Set<String> AGGREGATIONS =
+            Set.of("sum", "avg", "min", "max", "count", "group", "stddev", "stdvar", "quantile");
+    private static final Set<String> ONE_VALUE = Set.of("scalar", "vector", "absent", "absent_over_time");
 
     private Counter() {}
 
@@ -51,18 +55,41 @@ final class Counter {
 
     /** Whether it asks for a rate or an increase, so that what it reads is a counter. */
     static boolean rated(Expression query) {
-        return query.nodes().anyMatch(node -> node instanceof Call call && RATES.contains(call.name()));
+        return query.calls(RATES);
     }
 
-    /** The grouping of its result, such as {@code by (host)}. An aggregation around it that has none removes it. */
+    /** What divides its result into several series, such as {@code by (host)}. Empty if the result is one series. */
     static Optional<String> grouping(Expression query) {
-        if (query instanceof Call call
-                && (call.grouping().isPresent() || call.name().equals("sum"))) {
-            return call.grouping();
+        return switch (query) {
+            case Selector _ -> Optional.of("the ratio of each series");
+            case Call call when AGGREGATIONS.contains(call.name()) -> call.grouping();
+            case Call call when ONE_VALUE.contains(call.name()) -> Optional.empty();
+            case Call call
+            when call.name().startsWith("histogram_") ->
+                firstGrouping(call.children()).filter(grouping -> !grouping.equals("by (le)"));
+            case Binary filter when Set.of("and", "unless").contains(filter.operator()) -> grouping(filter.left());
+            default -> firstGrouping(query.children());
+        };
+    }
+
+    private static Optional<String> firstGrouping(List<Expression> operands) {
+        for (Expression operand : operands) {
+            Optional<String> grouping = grouping(operand);
+            if (grouping.isPresent()) {
+                return grouping;
+            }
         }
-        return query.children().stream()
-                .flatMap(child -> grouping(child).stream())
-                .findFirst();
+        return Optional.empty();
+    }
+
+    /** Whether it says that missing good events are zero, as in {@code all - (good or vector(0))}. */
+    static boolean takesMissingAsZero(Expression query) {
+        return query.nodes()
+                .flatMap(
+                        node -> node instanceof Binary minus && minus.operator().equals("-")
+                                ? minus.right().nodes()
+                                : Stream.empty())
+                .anyMatch(node -> node instanceof Binary or && or.operator().equals("or"));
     }
 
     /** Where Sloth puts the window into a name, as in errors:rate{{.window}}, the series are rates already. */
@@ -91,7 +118,7 @@ final class Counter {
         return isConstant(query, 0)
                 || query instanceof Binary product
                         && product.operator().equals("*")
-                        && product.children().stream().anyMatch(Counter::isZero);
+                        && (isZero(product.right()) || isZero(product.left()));
     }
 
     private static boolean isConstant(Expression query, double value) {

@@ -1,7 +1,9 @@
 package dev.siaga.cli.imports;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,9 +14,18 @@ sealed interface Expression {
         return List.of();
     }
 
-    /** This node and all nodes below it. */
+    /** This node and all nodes below it. Without recursion, because a long sum is a deep tree. */
     default Stream<Expression> nodes() {
-        return Stream.concat(Stream.of(this), children().stream().flatMap(Expression::nodes));
+        List<Expression> nodes = new ArrayList<>(List.of(this));
+        for (int i = 0; i < nodes.size(); i++) {
+            nodes.addAll(nodes.get(i).children());
+        }
+        return nodes.stream();
+    }
+
+    /** Whether it calls one of these functions or aggregations anywhere. */
+    default boolean calls(Set<String> names) {
+        return nodes().anyMatch(node -> node instanceof Call call && names.contains(call.name()));
     }
 
     /** A number. */
@@ -49,6 +60,17 @@ sealed interface Expression {
             return new Selector(
                     metric,
                     matchers.stream().filter(one -> !one.equals(matcher)).toList());
+        }
+
+        /** Prometheus 3 stores the boundary of the bucket 1 as 1.0, and Prometheus 2 as the program wrote it. */
+        Selector inAnySpelling() {
+            return new Selector(
+                    metric,
+                    matchers.stream()
+                            .map(one -> one.toString().matches("le=\"[0-9]+([.]0)?\"")
+                                    ? new LabelMatcher("le", "=~", one.value().replaceFirst("([.]0)?\"$", "([.]0)?\""))
+                                    : one)
+                            .toList());
         }
 
         Optional<LabelMatcher> matcher(String label) {

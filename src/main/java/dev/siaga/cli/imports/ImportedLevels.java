@@ -1,14 +1,11 @@
 package dev.siaga.cli.imports;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * What a file of service levels becomes.
@@ -23,20 +20,26 @@ public record ImportedLevels(List<Map<String, Object>> manifests, List<String> l
 
     /** What a reader leaves behind: manifests, and lines about what has no counterpart. */
     static final class Harvest {
+        /** More don't fit into the plugin's heap. */
+        private static final int MOST = 10_000;
+
         private final List<Map<String, Object>> manifests = new ArrayList<>();
-        private final List<String> lost = new ArrayList<>();
+        private final Set<String> lost = new LinkedHashSet<>();
         private final Set<String> names = new HashSet<>();
-        private boolean complete = true;
+        private int refusals;
 
         /** Of two with one name, kubectl would apply the second over the first. */
         void level(LevelDraft draft) {
-            draft.droppedLabels()
-                    .forEach(label -> lost(
-                            draft.origin() + " metadata.labels." + label, "Kubernetes doesn't accept it as a label"));
+            if (manifests.size() == MOST) {
+                throw new IllegalArgumentException(
+                        "it gives more than %d ServiceSLOs: import it in parts".formatted(MOST));
+            }
             if (draft.refusal().isPresent()) {
                 refused(draft.origin(), draft.refusal().get());
             } else if (names.add(draft.identity())) {
                 manifests.add(draft.manifest());
+                lost.addAll(draft.lost());
+                draft.companion().ifPresent(this::level);
             } else {
                 refused(
                         draft.origin(),
@@ -53,75 +56,73 @@ public record ImportedLevels(List<Map<String, Object>> manifests, List<String> l
             if (part.has(name)) {
                 lost(
                         part.path(name),
-                        "who is called follows from the severity: name them in the ConfigMap siaga-notifications; the usual tiers hold");
+                        "names, labels and targets of alerts are lost: the ConfigMap siaga-notifications says who is called for each severity");
             }
         }
 
-        void disabled(String path) {
-            lost(
-                    path,
-                    "this alert was disabled, but the usual tiers open incidents and call people: to prevent that, write tiers with severity: Report");
+        /** A document that defines no service level. */
+        void skipped(Part document, String why) {
+            String title = document.at("kind").orElse("a document") + " " + document.path();
+            lost("line " + document.line(), "%s is skipped: %s".formatted(title.strip(), why));
         }
 
         /** A whole service level that can't be one of Siaga's. */
         void refused(String path, String why) {
             lost(path, "not imported: " + why);
-            complete = false;
+            refusals++;
+        }
+
+        int refusals() {
+            return refusals;
         }
     }
 
     /**
      * @param prometheus where this city's Prometheus answers
-     * @throws IllegalArgumentException when the text holds no service level of a known kind
+     * @throws IllegalArgumentException when the text holds no service level of a known kind, or is beyond a limit
      */
     public static ImportedLevels of(String yaml, String prometheus) {
         var harvest = new Harvest();
-        List<Part> documents = documents(yaml);
+        List<Part> documents = new ArrayList<>();
+        YamlDocuments.of(yaml).forEach(document -> collect(document.value(), document.line(), documents, harvest));
         var openSlo = new OpenSloReader(documents, harvest, prometheus);
+        List<Part> read = new ArrayList<>();
         for (Part document : documents) {
-            String version = document.text("apiVersion")
-                    .or(() -> document.text("version"))
-                    .orElse("");
-            String kind = document.text("kind").orElse("");
-            switch (version.replaceAll("/.*", "")) {
-                case "openslo" -> openSlo.read(document, version, kind);
-                case "prometheus", "sloth.slok.dev" -> SlothReader.read(document, harvest, prometheus);
-                case "pyrra.dev" -> PyrraReader.read(document, harvest, prometheus);
-                default ->
-                    throw new IllegalArgumentException("%s is none of %s"
-                            .formatted(
-                                    version.isEmpty() ? "a document without apiVersion" : version + " " + kind, KNOWN));
-            }
-        }
-        documents.stream()
-                .flatMap(document -> document.leftovers().stream())
-                .forEach(path -> harvest.lost(path, "has no counterpart"));
-        return new ImportedLevels(
-                List.copyOf(harvest.manifests), harvest.lost.stream().distinct().toList(), harvest.complete);
-    }
-
-    private static List<Part> documents(String yaml) {
-        var documents = new ArrayList<Part>();
-        for (Object document : new Load(LoadSettings.builder().build()).loadAllFromString(yaml)) {
-            if (document instanceof Map<?, ?> map) {
-                Part part = Part.document(map);
-                List<Part> items = part.parts("items");
-                if (items.isEmpty()) {
-                    documents.add(part);
-                } else {
-                    documents.addAll(items);
+            boolean used = switch (Source.of(document)) {
+                case OPEN_SLO -> openSlo.read(document);
+                case SLOTH -> SlothReader.read(document, harvest, prometheus);
+                case PYRRA -> {
+                    PyrraReader.read(document, harvest, prometheus);
+                    yield true;
                 }
-            } else if (document != null) {
-                throw new IllegalArgumentException("a document is no object but: " + shortened(document.toString()));
+                case OTHER -> {
+                    harvest.skipped(document, "it isn't a service level of OpenSLO, Sloth or Pyrra");
+                    yield false;
+                }
+            };
+            if (used) {
+                read.add(document);
             }
         }
-        if (documents.isEmpty()) {
+        if (harvest.manifests.isEmpty() && harvest.refusals == 0) {
             throw new IllegalArgumentException("there is no service level in it: known are " + KNOWN);
         }
-        return documents;
+        for (Part document : read) {
+            harvest.lost.addAll(document.replaced());
+            document.leftovers().forEach(path -> harvest.lost(path, "has no counterpart"));
+        }
+        return new ImportedLevels(List.copyOf(harvest.manifests), List.copyOf(harvest.lost), harvest.refusals == 0);
     }
 
-    private static String shortened(String text) {
-        return Arrays.stream(text.split("\\s+")).limit(8).collect(Collectors.joining(" "));
+    /** kubectl prints several objects as the items of a List, and OpenSLO's tools as a plain list. */
+    private static void collect(Object value, int line, List<Part> documents, Harvest harvest) {
+        switch (value) {
+            case null -> {}
+            case List<?> list -> list.forEach(item -> collect(item, line, documents, harvest));
+            case Mapping list
+            when list.fields().get("items") instanceof List<?> items -> collect(items, list.line(), documents, harvest);
+            case Mapping object -> documents.add(Part.document(object));
+            default -> harvest.lost("line " + line, "a text is skipped: it isn't an object");
+        }
     }
 }

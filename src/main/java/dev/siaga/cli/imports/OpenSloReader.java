@@ -4,35 +4,55 @@ import dev.siaga.cli.imports.Expression.Selector;
 import dev.siaga.cli.imports.ImportedLevels.Harvest;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** OpenSLO's version 1: an SLO, with its indicator in place or as a document of its own in the same file. */
 final class OpenSloReader {
-    private final Map<String, Part> indicators = new HashMap<>();
+    private static final Set<String> REFERRED_TO = Set.of("SLI", "AlertPolicy", "AlertCondition");
+    /** OpenSLO doesn't say for how long data must be missing. */
+    private static final Duration ABSENT_AFTER = Duration.ofMinutes(5);
+
+    private final Map<List<String>, Part> referredTo = new HashMap<>();
     private final Harvest harvest;
     private final String prometheus;
 
     OpenSloReader(List<Part> documents, Harvest harvest, String prometheus) {
         this.harvest = harvest;
         this.prometheus = prometheus;
-        documents.stream()
-                .filter(document -> document.text("kind").filter("SLI"::equals).isPresent())
-                .forEach(document -> document.part("metadata")
-                        .flatMap(metadata -> metadata.text("name"))
-                        .ifPresent(name -> indicators.put(name, document)));
+        for (Part document : documents) {
+            String kind = document.at("kind").orElse("");
+            String name = document.at("metadata", "name").orElse("");
+            if (Source.of(document) == Source.OPEN_SLO
+                    && REFERRED_TO.contains(kind)
+                    && referredTo.put(List.of(kind, name), document) != null) {
+                harvest.lost(
+                        "line " + document.line(), "the %s %s occurs again: the last one counts".formatted(kind, name));
+            }
+        }
     }
 
-    void read(Part document, String version, String kind) {
+    /** @return whether its fields that nobody has read are to be reported */
+    boolean read(Part document) {
+        String kind = document.at("kind").orElse("");
+        if (!kind.equals("SLO") && !REFERRED_TO.contains(kind)) {
+            harvest.skipped(document, "it has no counterpart");
+            return false;
+        }
+        String version = document.at("apiVersion").orElse("");
         if (!version.equals("openslo/v1")) {
-            throw new IllegalArgumentException(version + " is not known: write it as openslo/v1");
+            harvest.refused(
+                    document.path("apiVersion"), "%s isn't supported: convert it to openslo/v1".formatted(version));
+            return false;
         }
         document.part("metadata").ifPresent(metadata -> metadata.text("name"));
         switch (kind) {
@@ -43,11 +63,14 @@ final class OpenSloReader {
                                 () -> harvest.refused(document.path("spec"), "it is missing"));
             case "SLI" -> document.part("spec").ifPresent(spec -> spec.text("description"));
             default -> {
-                document.has("spec");
-                document.part("metadata").ifPresent(metadata -> metadata.text("displayName"));
-                harvest.lost(document.path(), "a document of kind %s has no counterpart".formatted(kind));
+                return false;
             }
         }
+        return true;
+    }
+
+    private Optional<Part> document(String kind, String name) {
+        return Optional.ofNullable(referredTo.get(List.of(kind, name)));
     }
 
     private void level(Part document, Part spec) {
@@ -55,15 +78,14 @@ final class OpenSloReader {
         String name = metadata.flatMap(m -> m.text("name")).orElse("");
         Map<String, String> labels = metadata.map(m -> m.texts("labels")).orElseGet(Map::of);
         Optional<String> description = spec.text("description").or(() -> metadata.flatMap(m -> m.text("displayName")));
-        Map<String, Object> window = window(spec);
+        UnaryOperator<LevelDraft> window = window(spec);
         if (spec.text("budgetingMethod")
                 .filter(method -> !method.equals("Occurrences"))
                 .isPresent()) {
             harvest.lost(spec.path("budgetingMethod"), "Siaga counts events, not slices of time: the budget differs");
         }
-        harvest.alerting(spec, "alertPolicies");
         Optional<String> reference = spec.text("indicatorRef");
-        Optional<Part> indicator = spec.part("indicator").or(() -> reference.map(indicators::get));
+        Optional<Part> indicator = spec.part("indicator").or(() -> reference.flatMap(sli -> document("SLI", sli)));
         Optional<Part> ratio = indicator.flatMap(i -> i.part("spec")).flatMap(s -> s.part("ratioMetric"));
         indicator.flatMap(i -> i.part("metadata")).ifPresent(m -> {
             m.text("name");
@@ -72,6 +94,7 @@ final class OpenSloReader {
         List<Part> objectives = spec.parts("objectives");
         String service = spec.text("service").orElse(name);
         if (ratio.isEmpty()) {
+            spec.has("alertPolicies");
             indicator.flatMap(i -> i.part("spec")).ifPresent(s -> s.has("thresholdMetric"));
             objectives.forEach(objective -> List.of("op", "value", "target", "targetPercent", "displayName")
                     .forEach(objective::has));
@@ -86,7 +109,9 @@ final class OpenSloReader {
             List.of("counter", "good", "bad", "total").forEach(ratio.get()::has);
             harvest.refused(spec.path("objectives"), "there is none: add one, such as target: 0.999");
         }
-        for (Part objective : objectives) {
+        var policies = new OpenSloAlerts(spec, this::document, harvest);
+        for (int i = 0; i < objectives.size(); i++) {
+            Part objective = objectives.get(i);
             Optional<BigDecimal> percent = objective
                     .text("targetPercent")
                     .flatMap(Numbers::percent)
@@ -96,21 +121,25 @@ final class OpenSloReader {
                 harvest.refused(objective.path("target"), "no share between 0 and 1, such as 0.999");
                 continue;
             }
-            String called = objectives.size() == 1 ? name : name + "-" + (objectives.indexOf(objective) + 1);
-            var draft = new LevelDraft(called, service, percent.get(), prometheus)
+            String called = objectives.size() == 1 ? name : name + "-" + (i + 1);
+            var draft = window.apply(new LevelDraft(called, service, percent.get(), prometheus))
                     .labelled(labels)
-                    .over(window);
+                    .alerting(policies.alerts());
             description.ifPresent(draft::described);
-            if (measured(ratio.get(), draft)) {
+            if (measured(ratio.get(), draft, policies)) {
                 harvest.level(draft);
             }
         }
     }
 
-    private boolean measured(Part ratio, LevelDraft draft) {
+    private boolean measured(Part ratio, LevelDraft draft, OpenSloAlerts policies) {
+        int refusals = harvest.refusals();
         Optional<Query> all = query(ratio, "total");
         Optional<Query> good = query(ratio, "good");
         Optional<Query> bad = query(ratio, "bad");
+        if (harvest.refusals() > refusals) {
+            return false;
+        }
         Optional<Query> some = good.or(() -> bad);
         Optional<Selector> total = all.map(Query::tree).flatMap(Counter::ofTotal);
         Optional<Selector> counter = some.map(Query::tree).flatMap(Counter::of);
@@ -132,12 +161,15 @@ final class OpenSloReader {
         } else {
             draft.bad(counted.get(), total.get());
         }
+        policies.withoutData()
+                .ifPresent(severity -> draft.alertingWhenAbsent(List.of(total.get()), ABSENT_AFTER, severity));
         Query.reportGrouping(harvest, some.get(), all.get());
+        Query.reportInstantRate(harvest, some.get(), all.get());
         return true;
     }
 
     private Optional<Query> query(Part ratio, String name) {
-        boolean gauge = ratio.text("counter").filter("false"::equals).isPresent();
+        boolean gauge = ratio.has("counter") && ratio.isAt(false, "counter");
         return ratio.part(name).flatMap(metric -> metric.part("metricSource")).flatMap(source -> {
             source.text("metricSourceRef");
             source.text("type")
@@ -156,47 +188,42 @@ final class OpenSloReader {
         });
     }
 
-    private Map<String, Object> window(Part spec) {
+    /** What gives a draft its window. */
+    private UnaryOperator<LevelDraft> window(Part spec) {
         Optional<Part> window = spec.part("timeWindow");
-        Optional<String> duration = window.flatMap(w -> w.text("duration"));
+        String duration = window.flatMap(w -> w.text("duration")).orElse("");
+        Optional<Duration> period = Windows.period(duration);
         Optional<Part> calendar = window.flatMap(w -> w.part("calendar"));
-        window.ifPresent(w -> w.flag("isRolling"));
+        window.ifPresent(w -> w.has("isRolling"));
         if (calendar.isPresent()) {
             String zone = calendar.get().text("timeZone").orElse("UTC");
-            String type = duration.filter("1M"::equals).isPresent()
-                    ? "CalendarMonth"
-                    : duration.filter(d -> d.equals("1w") || d.equals("7d")).isPresent() ? "CalendarWeek" : "";
             Optional<String> start = calendar.get().text("startTime");
-            if (!type.isEmpty()) {
-                if (start.filter(time -> !isUsualStart(time, type)).isPresent()) {
+            boolean week = period.filter(Windows.WEEK::equals).isPresent();
+            if (week || duration.equals("1M")) {
+                if (start.filter(time -> !isUsualStart(time, week)).isPresent()) {
                     harvest.lost(
                             calendar.get().path("startTime"),
                             "Siaga's weeks begin on Monday and its months on the first day, at midnight: the budget resets at another time");
                 }
-                Map<String, Object> aligned = new LinkedHashMap<>();
-                aligned.put("type", type);
-                aligned.put("timeZone", zone);
-                return aligned;
+                return draft -> draft.aligned(period.orElseThrow(), zone);
             }
             harvest.lost(
                     window.get().path("calendar"),
                     "only months and weeks begin with the calendar: the window rolls instead");
         }
-        return duration.flatMap(text -> Windows.rolling(
-                        text.replace("1M", "30d").replace("1Q", "90d").replace("1Y", "365d")))
-                .orElseGet(() -> {
-                    harvest.lost(spec.path("timeWindow"), "no period from 1h to 1y, such as 4w: 30 days are taken");
-                    return Map.of("length", "30d");
-                });
+        if (period.isEmpty()) {
+            harvest.lost(spec.path("timeWindow"), "no period from 1h to 1y, such as 4w: 30 days are taken");
+        } else if (duration.matches(".*[MQY].*")) {
+            harvest.lost(spec.path("timeWindow"), "%s is taken as %s".formatted(duration, Windows.text(period.get())));
+        }
+        return draft -> draft.rolling(period.orElse(Windows.MONTH));
     }
 
-    private static boolean isUsualStart(String time, String type) {
+    private static boolean isUsualStart(String time, boolean week) {
         try {
             LocalDateTime start = LocalDateTime.parse(time.replace(' ', 'T'));
             return start.toLocalTime().equals(LocalTime.MIDNIGHT)
-                    && (type.equals("CalendarWeek")
-                            ? start.getDayOfWeek() == DayOfWeek.MONDAY
-                            : start.getDayOfMonth() == 1);
+                    && (week ? start.getDayOfWeek() == DayOfWeek.MONDAY : start.getDayOfMonth() == 1);
         } catch (DateTimeParseException _) {
             return false;
         }

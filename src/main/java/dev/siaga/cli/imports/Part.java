@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,23 +21,34 @@ final class Part {
             "managedFields",
             "selfLink",
             "ownerReferences");
+    private static final Set<String> TRUE = Set.of("true", "yes", "on", "y");
+    private static final Set<String> FALSE = Set.of("false", "no", "off", "n");
+    private static final int LONGEST_NAME = 100;
 
-    private final Map<?, ?> fields;
+    private final Mapping mapping;
+    private final Map<String, Object> fields;
     private final String path;
     private final Set<String> read = new HashSet<>();
     private final Map<String, List<Part>> children = new LinkedHashMap<>();
 
-    private Part(Map<?, ?> fields, String path) {
-        this.fields = fields;
+    private Part(Mapping mapping, String path) {
+        this.mapping = mapping;
+        this.fields = mapping.fields();
         this.path = path;
     }
 
-    static Part document(Map<?, ?> fields) {
-        Object metadata = fields.get("metadata");
-        Object name = metadata instanceof Map<?, ?> map ? map.get("name") : fields.get("service");
-        var part = new Part(fields, name == null ? "" : name + " ");
+    static Part document(Mapping mapping) {
+        var unnamed = new Part(mapping, "");
+        String name =
+                unnamed.at("metadata", "name").or(() -> unnamed.at("service")).orElse("");
+        var part =
+                new Part(mapping, name.isEmpty() ? "" : name.substring(0, Math.min(LONGEST_NAME, name.length())) + " ");
         part.read.addAll(OF_KUBERNETES);
         return part;
+    }
+
+    int line() {
+        return mapping.line();
     }
 
     String path() {
@@ -51,14 +63,10 @@ final class Part {
     Optional<String> text(String... names) {
         return Stream.of(names)
                 .flatMap(name -> Optional.ofNullable(take(name)).stream())
-                .filter(value -> !(value instanceof Map) && !(value instanceof List))
+                .filter(value -> value instanceof String)
                 .map(value -> value.toString().strip())
                 .filter(value -> !value.isEmpty())
                 .findFirst();
-    }
-
-    boolean flag(String name) {
-        return Boolean.TRUE.equals(take(name));
     }
 
     /** An object, under the first of its names that is there. */
@@ -76,8 +84,8 @@ final class Part {
         part(name)
                 .ifPresent(part -> part.fields.forEach((key, value) -> {
                     if (value instanceof String text) {
-                        part.read.add(key.toString());
-                        texts.put(key.toString(), text);
+                        part.read.add(key);
+                        texts.put(key, text);
                     }
                 }));
         return texts;
@@ -88,15 +96,14 @@ final class Part {
         Object value = take(name);
         return value != null
                 && !(value instanceof List<?> list && list.isEmpty())
-                && !(value instanceof Map<?, ?> map && map.isEmpty());
+                && !(value instanceof Mapping object && object.fields().isEmpty());
     }
 
     /** What nobody has read, each by its path. */
     List<String> leftovers() {
         List<String> left = new ArrayList<>();
-        fields.forEach((key, value) -> {
-            String name = key.toString();
-            if (children.containsKey(name)) {
+        fields.forEach((name, value) -> {
+            if (children.containsKey(name) && !(value instanceof String)) {
                 children.get(name).forEach(child -> left.addAll(child.leftovers()));
             } else if (!read.contains(name) && value != null) {
                 left.add(path + name);
@@ -105,11 +112,27 @@ final class Part {
         return left;
     }
 
+    /** A message for each field in it whose first value doesn't count. */
+    List<String> replaced() {
+        List<String> found = new ArrayList<>();
+        addReplaced(mapping, found);
+        return found;
+    }
+
+    private static void addReplaced(Object value, List<String> found) {
+        if (value instanceof Mapping object) {
+            found.addAll(object.replaced());
+            object.fields().values().forEach(field -> addReplaced(field, found));
+        } else if (value instanceof List<?> list) {
+            list.forEach(item -> addReplaced(item, found));
+        }
+    }
+
     private List<Part> children(String name) {
         return children.computeIfAbsent(name, _ -> {
             Object value = fields.get(name);
-            if (value instanceof Map<?, ?> map) {
-                var child = new Part(map, path + name + ".");
+            if (value instanceof Mapping object) {
+                var child = new Part(object, path + name + ".");
                 if (name.equals("metadata")) {
                     child.read.addAll(OF_ITS_METADATA);
                 }
@@ -117,9 +140,9 @@ final class Part {
             }
             if (value instanceof List<?> list) {
                 List<Part> parts = new ArrayList<>();
-                for (Object item : list) {
-                    if (item instanceof Map<?, ?> map) {
-                        parts.add(new Part(map, "%s%s[%d].".formatted(path, name, parts.size())));
+                for (int i = 0; i < list.size(); i++) {
+                    if (list.get(i) instanceof Mapping object) {
+                        parts.add(new Part(object, path + name + "[" + i + "]."));
                     }
                 }
                 return parts;
@@ -133,18 +156,25 @@ final class Part {
         return fields.get(name);
     }
 
-    /** Whether a nested field has this value. That doesn't count as reading it. */
-    boolean isAt(boolean expected, String... names) {
-        Object value = fields;
+    /** The text of a nested field. That doesn't count as reading it. */
+    Optional<String> at(String... names) {
+        Object value = mapping;
         for (String name : names) {
-            value = value instanceof Map<?, ?> map ? map.get(name) : null;
+            value = value instanceof Mapping object ? object.fields().get(name) : null;
         }
-        return String.valueOf(expected).equalsIgnoreCase(String.valueOf(value));
+        return value instanceof String text && !text.isBlank() ? Optional.of(text.strip()) : Optional.empty();
+    }
+
+    /** Whether a nested field has this value, in any spelling that kubectl knows. */
+    boolean isAt(boolean expected, String... names) {
+        return at(names)
+                .filter(text -> (expected ? TRUE : FALSE).contains(text.toLowerCase(Locale.ROOT)))
+                .isPresent();
     }
 
     /** Nothing in it is reported: its service level was refused as a whole. */
     void skip() {
         children.clear();
-        fields.keySet().forEach(name -> read.add(name.toString()));
+        read.addAll(fields.keySet());
     }
 }

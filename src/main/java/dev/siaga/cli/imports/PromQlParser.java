@@ -33,6 +33,21 @@ final class PromQlParser {
     private static final Set<String> MATCHES = Set.of("=", "!=", "=~", "!~");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{-?\\s*\\.window\\s*-?}}");
     private static final int DEEPEST = 100;
+    private static final Set<String> NEWER_OPERATORS = Set.of("</", ">/", "anchored", "smoothed");
+    private static final Set<String> FILLS = Set.of("fill", "fill_left", "fill_right");
+
+    /** The query may be valid PromQL, but the import doesn't read it. */
+    static final class Unsupported extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        private Unsupported(String why) {
+            super(why + ": write indicator.queries by hand");
+        }
+
+        private static Unsupported syntax(String word) {
+            return new Unsupported("the import doesn't support PromQL's " + word);
+        }
+    }
 
     private final PromQlTokens tokens;
     private int depth;
@@ -81,13 +96,14 @@ final class PromQlParser {
 
     private Expression unary() {
         if (++depth > DEEPEST) {
-            throw new IllegalArgumentException("it is nested too deeply");
+            throw new Unsupported("it is nested more than %d levels deep".formatted(DEEPEST));
         }
         Expression operand;
         if (tokens.accept("-")) {
             operand = new Binary("*", false, new Scalar(-1), binary(OPERATORS.size() - 1));
+        } else if (tokens.accept("+")) {
+            operand = unary();
         } else {
-            tokens.accept("+");
             operand = modified(primary());
         }
         depth--;
@@ -100,9 +116,13 @@ final class PromQlParser {
             if (tokens.kind() == Kind.RANGE) {
                 result = new Range(result, tokens.take(Kind.RANGE).replaceAll("[\\[\\]\\s]", ""));
             } else if (tokens.accept("offset") || tokens.accept("@")) {
-                tokens.accept("-");
+                if (!tokens.accept("-")) {
+                    tokens.accept("+");
+                }
                 primary();
                 result = new Shifted(result);
+            } else if (NEWER_OPERATORS.contains(tokens.peek())) {
+                throw Unsupported.syntax(tokens.peek());
             } else {
                 return result;
             }
@@ -116,12 +136,22 @@ final class PromQlParser {
             return inner;
         }
         return switch (tokens.kind()) {
-            case NUMBER -> new Scalar(number(tokens.take(Kind.NUMBER).toLowerCase(Locale.ROOT)));
+            case NUMBER ->
+                new Scalar(
+                        number(tokens.take(Kind.NUMBER).toLowerCase(Locale.ROOT).replace("_", "")));
             case DURATION -> new Quoted('"' + tokens.take(Kind.DURATION) + '"');
             case STRING -> new Quoted(string());
             case NAME -> named(tokens.take(Kind.NAME));
-            default -> new Selector("", list("{", this::matcher, "}"));
+            default -> nameless();
         };
+    }
+
+    private Selector nameless() {
+        List<LabelMatcher> matchers = list("{", this::matcher, "}");
+        if (matchers.isEmpty()) {
+            throw new IllegalArgumentException("{} needs a name or a matcher");
+        }
+        return new Selector("", matchers);
     }
 
     private static double number(String text) {
@@ -130,6 +160,9 @@ final class PromQlParser {
 
     private Expression named(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
+        if (FILLS.contains(lower) && tokens.peek().equals("(")) {
+            throw Unsupported.syntax(lower);
+        }
         if (Set.of("(", "by", "without").contains(tokens.peek())) {
             Optional<String> before = grouping();
             List<Expression> arguments = list("(", () -> binary(0), ")");

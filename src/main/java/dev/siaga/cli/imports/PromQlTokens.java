@@ -11,12 +11,13 @@ final class PromQlTokens {
     /** What a token is. Everything between square brackets is one token. */
     enum Kind {
         SPACE("\\s++|#[^\\n]*+"),
-        NUMBER("(?:0[xX]\\p{XDigit}++|(?:\\d++\\.?+\\d*+|\\.\\d++)(?:[eE][-+]?\\d++)?+)(?![a-zA-Z])"),
+        NUMBER("(?:0[xX](?:_?\\p{XDigit})++|(?:%1$s(?:\\.(?:%1$s)?+)?+|\\.%1$s)(?:[eE][-+]?%1$s)?+)(?![a-zA-Z_])"
+                .formatted("\\d(?:_?\\d)*+")),
         DURATION("(?:\\d++(?:ms|[smhdwy]))++|\\{\\{\\.window}}"),
         NAME("[a-zA-Z_:](?:[a-zA-Z0-9_:]|\\{\\{\\.window}})*+"),
         STRING("\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|`[^`]*+`"),
         RANGE("\\[[^\\]]++]"),
-        SYMBOL("=~|!~|[=!<>]=|[-+*/%^<>=(){},@]"),
+        SYMBOL("=~|!~|[=!<>]=|[<>]/|[-+*/%^<>=(){},@]"),
         END("\\z");
 
         private final Pattern pattern;

@@ -1,5 +1,7 @@
 package dev.siaga.cli.imports;
 
+import dev.siaga.api.v1alpha1.ServiceIndicator;
+import dev.siaga.cli.imports.Expression.Binary;
 import dev.siaga.cli.imports.Expression.Call;
 import dev.siaga.cli.imports.Expression.Range;
 import dev.siaga.cli.imports.Expression.Selector;
@@ -18,19 +20,41 @@ record Query(String path, String text, Expression tree) {
     static final String ONE_SUM =
             "one ServiceSLO sums over all series: write one for each value, with a matcher for it";
 
-    /** Empty, and the service level is refused, if it is missing or isn't PromQL. */
+    private static final Set<String> COUNTING =
+            Set.of("increase", "delta", "sum_over_time", "count_over_time", "changes", "resets");
+
+    /** Empty, and the service level is refused, if it is missing, too long, or can't be parsed. */
     static Optional<Query> read(String path, Optional<String> text, Harvest harvest) {
         if (text.isEmpty()) {
             harvest.refused(path, "it is missing");
             return Optional.empty();
         }
+        if (text.get().length() > ServiceIndicator.LONGEST_QUERY) {
+            harvest.refused(path, tooLong(ServiceIndicator.LONGEST_QUERY));
+            return Optional.empty();
+        }
         try {
             return Optional.of(
                     new Query(path, PromQlParser.withPlainPlaceholder(text.get()), PromQlParser.parse(text.get())));
+        } catch (PromQlParser.Unsupported e) {
+            harvest.refused(path, e.getMessage());
+            return Optional.empty();
         } catch (IllegalArgumentException e) {
             harvest.refused(path, "it isn't PromQL: " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    static String tooLong(int longest) {
+        return "a query is longer than %d characters: shorten it, for example with a recording rule".formatted(longest);
+    }
+
+    /** For queries of which only the counter is kept. */
+    static void reportInstantRate(Harvest harvest, Query... queries) {
+        Stream.of(queries)
+                .filter(query -> query.tree().calls(Set.of("irate")))
+                .forEach(query -> harvest.lost(
+                        query.path(), "irate reads only the last two samples, but Siaga counts the whole window"));
     }
 
     /** Reports the first grouping among the queries of one service level. */
@@ -54,11 +78,29 @@ record Query(String path, String text, Expression tree) {
 
     /** Whether its result is a rate or a level. Otherwise it is a number of events, which grows with the window. */
     boolean perSecond() {
-        Set<String> counting = Set.of("increase", "delta", "sum_over_time", "count_over_time", "changes", "resets");
-        return tree.nodes()
-                .noneMatch(node -> node instanceof Call call
-                        && counting.contains(call.name())
-                        && call.children().stream().anyMatch(Query::coversWindow));
+        return !growsWithWindow(tree);
+    }
+
+    /** A count of series doesn't grow, whatever their values do. */
+    private static boolean growsWithWindow(Expression node) {
+        if (node instanceof Call call && Set.of("count", "group").contains(call.name())) {
+            return false;
+        }
+        for (Expression child : node.children()) {
+            if (node instanceof Call call && COUNTING.contains(call.name()) && coversWindow(child)
+                    || growsWithWindow(child)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether one bad event may add less than 1 to its result. */
+    boolean mayGiveFractions() {
+        return tree.calls(Set.of("avg", "sum_over_time", "delta"))
+                || tree.nodes()
+                        .anyMatch(node -> node instanceof Binary binary
+                                && Set.of("*", "/").contains(binary.operator()));
     }
 
     private static boolean coversWindow(Expression node) {

@@ -2,7 +2,9 @@ package dev.siaga.cli.imports;
 
 import dev.siaga.cli.imports.Expression.Selector;
 import dev.siaga.cli.imports.ImportedLevels.Harvest;
+import dev.siaga.rules.slo.Objective;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,9 +19,30 @@ final class SlothReader {
     private static final String NO_WINDOW =
             "it must read raw series over [{{.window}}], because Siaga asks for windows of any length";
 
+    private static final String FIXED_WINDOW =
+            "its range isn't {{.window}}, but Siaga counts these series over each window of its tiers";
+    private static final String FRACTIONS =
+            "a tier needs a result of at least 1 (minimumBadEvents): if this query gives less for a failure, multiply both queries by 1000";
+    private static final String DEFAULTS =
+            "its period and its alert windows are flags of its command: the defaults for 30 days are taken; a page is a SEV2, and a ticket a SEV4";
+
+    /** Sloth's default alerts for 30 days. */
+    private static final List<Alert> PAGES = List.of(
+            new Alert("page-quick", Alert.PAGE, 14.4, Duration.ofHours(1), Duration.ofMinutes(5)),
+            new Alert("page-slow", Alert.PAGE, 6, Duration.ofHours(6), Duration.ofMinutes(30)));
+
+    private static final List<Alert> TICKETS = List.of(
+            new Alert("ticket-quick", Alert.TICKET, 3, Duration.ofDays(1), Duration.ofHours(2)),
+            new Alert("ticket-slow", Alert.TICKET, 1, Duration.ofDays(3), Duration.ofHours(6)));
+
     private SlothReader() {}
 
-    static void read(Part document, Harvest harvest, String prometheus) {
+    /** @return false if the document is skipped */
+    static boolean read(Part document, Harvest harvest, String prometheus) {
+        if (document.at("kind").filter("AlertWindows"::equals).isPresent()) {
+            harvest.skipped(document, "if Sloth runs with these windows, write them into the tiers");
+            return false;
+        }
         Optional<Part> metadata = document.part("metadata");
         Optional<String> namespace = metadata.flatMap(m -> {
             m.text("name");
@@ -36,6 +59,7 @@ final class SlothReader {
             harvest.refused(spec.path("slos"), "there is no service, or it has no slos");
         }
         levels.forEach(level -> read(level, service, namespace, harvest, prometheus));
+        return true;
     }
 
     private static void read(
@@ -44,7 +68,6 @@ final class SlothReader {
             harvest.lost(level.path("labels"), LABELS);
         }
         harvest.alerting(level, "alerting");
-        reportDisabledAlerts(level, harvest);
         String name = level.text("name").orElse("");
         Optional<BigDecimal> objective = level.text("objective").flatMap(Numbers::percent);
         Optional<Part> indicator = level.part("sli");
@@ -64,14 +87,17 @@ final class SlothReader {
         namespace.ifPresent(draft::in);
         description.ifPresent(draft::described);
         if (events.isPresent() ? events(events.get(), draft, harvest) : ratio(raw.get(), draft, harvest)) {
-            harvest.level(draft);
+            harvest.lost("Sloth", DEFAULTS);
+            harvest.level(draft.alerting(Stream.concat(
+                            alerts(PAGES, level, "page_alert", "pageAlert"),
+                            alerts(TICKETS, level, "ticket_alert", "ticketAlert"))
+                    .toList()));
         }
     }
 
-    private static void reportDisabledAlerts(Part level, Harvest harvest) {
-        Stream.of("page_alert", "pageAlert", "ticket_alert", "ticketAlert")
-                .filter(alert -> level.isAt(true, "alerting", alert, "disable"))
-                .forEach(alert -> harvest.disabled(level.path("alerting." + alert)));
+    private static Stream<Alert> alerts(List<Alert> usual, Part level, String... names) {
+        boolean disabled = Stream.of(names).anyMatch(name -> level.isAt(true, "alerting", name, "disable"));
+        return usual.stream().map(alert -> disabled ? alert.silenced() : alert);
     }
 
     private static boolean events(Part events, LevelDraft draft, Harvest harvest) {
@@ -85,13 +111,22 @@ final class SlothReader {
         Optional<Selector> total = Counter.ofTotal(all.tree());
         Optional<Selector> bad = Counter.of(errors.tree());
         Optional<Selector> good = total.flatMap(whole -> Counter.takenFrom(whole, errors.tree()));
-        if (total.isPresent() && (bad.isPresent() || good.isPresent())) {
+        boolean anyWindow = errors.takesAnyWindow() && (all.takesAnyWindow() || isConstant(all));
+        // An indicator of good events takes series that have been missing for a day as a mistake, and doesn't page.
+        boolean byCounters =
+                bad.isPresent() || good.isPresent() && !(anyWindow && Counter.takesMissingAsZero(errors.tree()));
+        if (total.isPresent() && byCounters) {
             good.ifPresentOrElse(g -> draft.good(g, total.get()), () -> draft.bad(bad.get(), total.get()));
             Stream.of(errors, all)
-                    .filter(query -> !Counter.rated(query.tree()))
-                    .forEach(query -> harvest.lost(query.path(), GAUGE));
-        } else if (errors.takesAnyWindow() && (all.takesAnyWindow() || isConstant(all))) {
-            draft.queries(errors.text(), all.text(), errors.perSecond() && all.perSecond());
+                    .filter(query -> !query.takesAnyWindow())
+                    .forEach(query -> harvest.lost(query.path(), Counter.rated(query.tree()) ? FIXED_WINDOW : GAUGE));
+            Query.reportInstantRate(harvest, errors, all);
+        } else if (anyWindow) {
+            boolean perSecond = errors.perSecond() && all.perSecond();
+            draft.queries(errors.text(), all.text(), perSecond);
+            if (!perSecond && errors.mayGiveFractions()) {
+                harvest.lost(errors.path(), FRACTIONS);
+            }
         } else {
             harvest.refused((errors.takesAnyWindow() ? all : errors).path(), NO_WINDOW);
             return false;
@@ -116,8 +151,18 @@ final class SlothReader {
             return false;
         }
         String known = LevelDraft.enclosed(ratio.get().text()) + " > -Inf";
-        draft.queries(known, "count(" + known + ")", true);
-        harvest.lost(path, "a ratio doesn't contain the number of events, so each second counts as one event");
+        // With a very high objective, less than one bad second must already page.
+        Alert quickest = PAGES.getFirst();
+        boolean bySecond = quickest.burnRate()
+                        * new Objective(draft.objective()).budget()
+                        * quickest.longWindow().toSeconds()
+                >= 1;
+        String events = bySecond ? "%s" : "1000 * (%s)";
+        draft.queries(events.formatted(known), events.formatted("count(" + known + ")"), true);
+        harvest.lost(
+                path,
+                "a ratio doesn't contain the number of events, so each %s counts as one event"
+                        .formatted(bySecond ? "second" : "millisecond"));
         Query.reportGrouping(harvest, ratio.get());
         return true;
     }

@@ -4,35 +4,46 @@ import dev.siaga.operator.DurationText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Periods as Prometheus and OpenSLO write them: 4w, 30d, 1w2d, 12h. */
+/** Durations as Prometheus and OpenSLO write them: 4w, 30d, 1w2d, 672h0m0s, 1Q. */
 final class Windows {
-    private static final Pattern PERIOD = Pattern.compile("(?:[0-9]{1,5}[ywdhm])+");
-    private static final Pattern PART = Pattern.compile("([0-9]+)([ywdhm])");
-    private static final int MINUTES = 60;
-    private static final int DAY = 24 * MINUTES;
-    private static final int LONGEST = 366 * DAY;
-    private static final Map<String, Integer> UNITS =
-            Map.of("y", 365 * DAY, "w", 7 * DAY, "d", DAY, "h", MINUTES, "m", 1);
+    static final Duration WEEK = Duration.ofDays(7);
+    static final Duration MONTH = Duration.ofDays(30);
+
+    private static final Pattern PART = Pattern.compile("([0-9]{1,8})([YQMywdhms])");
+    private static final Pattern WHOLE = Pattern.compile("(?:%s){1,6}".formatted(PART));
+    private static final Duration SHORTEST = Duration.ofHours(1);
+    private static final Duration LONGEST = Duration.ofDays(366);
+    private static final Map<String, Duration> UNITS = Map.of(
+            "Y", Duration.ofDays(365),
+            "Q", Duration.ofDays(90),
+            "M", MONTH,
+            "y", Duration.ofDays(365),
+            "w", WEEK,
+            "d", Duration.ofDays(1),
+            "h", Duration.ofHours(1),
+            "m", Duration.ofMinutes(1),
+            "s", Duration.ofSeconds(1));
 
     private Windows() {}
 
-    static Optional<Map<String, Object>> rolling(String period) {
-        if (!PERIOD.matcher(period).matches()) {
-            return Optional.empty();
-        }
-        long minutes =
-                PART.matcher(period).results().mapToLong(Windows::minutes).sum();
-        if (minutes < MINUTES || minutes > LONGEST) {
-            return Optional.empty();
-        }
-        return Optional.of(Map.of(
-                "length", minutes % DAY == 0 ? minutes / DAY + "d" : DurationText.of(Duration.ofMinutes(minutes))));
+    static Optional<Duration> duration(String text) {
+        return Optional.of(text)
+                .filter(WHOLE.asMatchPredicate())
+                .flatMap(whole -> PART.matcher(whole)
+                        .results()
+                        .map(part -> UNITS.get(part.group(2)).multipliedBy(Long.parseLong(part.group(1))))
+                        .reduce(Duration::plus))
+                .filter(duration -> duration.compareTo(LONGEST) <= 0);
     }
 
-    private static long minutes(MatchResult part) {
-        return Long.parseLong(part.group(1)) * UNITS.get(part.group(2));
+    /** One that a budget can be for. */
+    static Optional<Duration> period(String text) {
+        return duration(text).filter(period -> period.compareTo(SHORTEST) >= 0);
+    }
+
+    static String text(Duration period) {
+        return period.equals(Duration.ofDays(period.toDays())) ? period.toDays() + "d" : DurationText.of(period);
     }
 }

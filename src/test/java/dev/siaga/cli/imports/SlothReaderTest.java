@@ -24,7 +24,7 @@ class SlothReaderTest {
         assertEquals(RATIO, indicator(imported));
         assertEquals(
                 List.of("shop slos[0].sli.events.error_query: by (host) is lost, because " + Query.ONE_SUM),
-                imported.lost());
+                lost(imported));
     }
 
     @Test
@@ -32,26 +32,62 @@ class SlothReaderTest {
         ImportedLevels imported = events("sum(sum by (host) (rate(bad_total[{{.window}}])))", ALL + " or vector(1)");
 
         assertEquals(RATIO, indicator(imported));
-        assertEquals(List.of(), imported.lost());
+        assertEquals(List.of(), lost(imported));
     }
 
     @Test
     void gauges_are_reported() {
-        List<String> lost = events("sum(jobs_stuck)", "sum(jobs_running)").lost();
+        List<String> lost = lost(events("sum(jobs_stuck)", "sum(jobs_running)"));
 
         assertEquals(2, lost.size());
         assertTrue(lost.getFirst().contains("reads these series as a counter"), lost::toString);
     }
 
-    @Test
-    void disabled_alerts_are_reported() {
-        List<String> lost = imported(
-                        "sli: {events: {error_query: '%s', total_query: '%s'}}, alerting: {page_alert: {disable: true}}"
-                                .formatted(BAD, ALL))
-                .lost();
+    @ParameterizedTest
+    @ValueSource(strings = {"page_alert: {disable: true}", "pageAlert: {disable: yes}"})
+    void a_disabled_alert_only_reports(String alert) {
+        ImportedLevels imported = imported(
+                "sli: {events: {error_query: '%s', total_query: '%s'}}, alerting: {%s}".formatted(BAD, ALL, alert));
 
-        assertTrue(
-                lost.getLast().startsWith("shop slos[0].alerting.page_alert: this alert was disabled"), lost::toString);
+        assertEquals(
+                List.of("Report", "Report", "SEV4", "SEV4"),
+                ImportedTiersTest.tiers(imported).stream()
+                        .map(tier -> tier.split(" ")[1])
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        sum(irate(a[{{.window}}]))         | sum(rate(b[{{.window}}]))         | irate reads only the last two samples
+        sum(rate(a[5m]))                   | sum(rate(b[{{.window}}]))         | its range isn't {{.window}}
+        sum(sum_over_time(a[{{.window}}])) | sum(increase(b[{{.window}}]))     | (minimumBadEvents)
+        """)
+    void a_change_of_meaning_gets_a_line(String errors, String total, String said) {
+        List<String> lost = lost(events(errors, total));
+
+        assertEquals(1, lost.size(), lost::toString);
+        assertTrue(lost.getFirst().contains(said), lost::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        le="0.50"          | took_bucket{le="0.50"}
+        le="1",code="200"  | took_bucket{le=~"1([.]0)?",code="200"}
+        """)
+    void a_bucket_is_found_as_prometheus_spells_it(String matchers, String good) {
+        String all = "sum(rate(took_count[{{.window}}]))";
+
+        ImportedLevels imported = events(all + " - sum(rate(took_bucket{%s}[{{.window}}]))".formatted(matchers), all);
+
+        assertEquals(Map.of("ratio", Map.of("good", good, "total", "took_count")), indicator(imported));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+1", "-1", "^1", "*1", "[1]", "@1", " or 0"})
+    void the_longest_query_of_any_shape_is_imported(String part) {
+        String errors = BAD + " or 1" + part.repeat((4000 - BAD.length()) / part.length());
+
+        assertTrue(events(errors, ALL).complete());
     }
 
     @ParameterizedTest
@@ -73,7 +109,7 @@ class SlothReaderTest {
                                 "perSecond",
                                 perSecond)),
                 indicator(imported));
-        assertEquals(List.of(), imported.lost());
+        assertEquals(List.of(), lost(imported));
     }
 
     @Test
@@ -111,6 +147,13 @@ class SlothReaderTest {
                 "{version: prometheus/v1, service: shop, slos: [{name: requests, objective: 99.9, %s}]}"
                         .formatted(fields),
                 "http://p");
+    }
+
+    /** Without the line that every file of Sloth gets. */
+    private static List<String> lost(ImportedLevels imported) {
+        return imported.lost().stream()
+                .filter(line -> !line.startsWith("Sloth: "))
+                .toList();
     }
 
     private static Object indicator(ImportedLevels imported) {

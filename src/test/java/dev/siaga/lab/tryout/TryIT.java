@@ -3,10 +3,13 @@ package dev.siaga.lab.tryout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.cli.imports.ImportedLevels;
+import dev.siaga.cli.imports.ManifestYaml;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.estate.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -97,6 +100,42 @@ class TryIT {
 
         assertTrue(said.contains("to team: not sent: sinks.team.mail.host"), said);
         assertTrue(said.contains("to bot: Telegram, [SEV2]"), said);
+    }
+
+    @Test
+    void each_mail_is_shown_once_with_all_its_recipients_in_every_try() throws Exception {
+        for (int i = 0; i < 2; i++) {
+            String said = said("notifications-to-several-mailboxes.yaml", 0, """
+                    sinks:
+                      team: {mail: {host: smtp.example.org, from: siaga@example.org, to: [a@example.org, b@example.org]}}
+                      boss: {mail: {host: smtp.example.org, from: siaga@example.org, to: [c@example.org, d@example.org]}}
+                    routes:
+                      - {sinks: [team, boss], contacts: [{sinks: [team]}]}
+                    """);
+
+            assertEquals(
+                    List.of(
+                            "to boss: mail to c@example.org, d@example.org",
+                            "to team: mail to a@example.org, b@example.org"),
+                    said.lines()
+                            .filter(line -> line.contains(": mail to "))
+                            .map(line ->
+                                    line.substring(0, line.indexOf(", [SEV2]")).strip())
+                            .sorted()
+                            .toList(),
+                    said);
+        }
+    }
+
+    @Test
+    void an_imported_service_level_that_counts_a_few_instances_burns() throws Exception {
+        String sloth = Files.readString(Path.of("src/test/resources/slo-import/sloth-that-counts-instances.yaml"));
+        var imported = ImportedLevels.of(sloth, "http://prometheus.monitoring:9090");
+
+        String said =
+                said("imported.yaml", 0, ManifestYaml.of(imported.manifests().getFirst()));
+
+        assertTrue(said.contains("Burning             yes"), said);
     }
 
     private static String said(String name, int wrong, String text) throws Exception {
