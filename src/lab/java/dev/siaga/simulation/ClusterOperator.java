@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The operator of CloudNativePG in one city, and the status of its Cluster. It fails over inside the city, demotes the
- * Cluster, and restarts a primary after its promotion. While it is down, its webhook refuses every change of the spec.
+ * The operator of CloudNativePG in one city, and the status of its Cluster. It fails over and switches over inside the
+ * city, and demotes the Cluster. It restarts a primary after its promotion, as it does with an earlier agent. While it is
+ * down, its webhook refuses every change of the spec.
  */
 final class ClusterOperator {
     /** The Cluster as an instance manager reads it. */
@@ -24,6 +25,8 @@ final class ClusterOperator {
     private int downs;
     private long unhealthySince = -1;
     private long restartAt = Long.MAX_VALUE;
+    private Optional<Member> cordoned = Optional.empty();
+    private boolean evicts;
 
     String target;
     String current;
@@ -94,6 +97,60 @@ final class ClusterOperator {
         changed();
     }
 
+    /**
+     * Cordons the Node of the instance that leads. A drain also evicts that instance once it has handed over, and its
+     * volume binds it to that Node.
+     */
+    Optional<Runnable> cordon(boolean drain) {
+        if (cordoned.isPresent()) {
+            return Optional.empty();
+        }
+        cordoned = city.named(current);
+        evicts = drain;
+        return cordoned.map(member -> () -> {
+            cordoned = Optional.empty();
+            if (drain && member.vanished()) {
+                member.replace();
+            }
+        });
+    }
+
+    /** It begins again each time that all instances are ready, and the one on the cordoned Node leads. */
+    private boolean leavesCordonedNode() {
+        Optional<Member> leader = cordoned.filter(member -> member.name.equals(current) && current.equals(target));
+        Optional<Member> next = leader.filter(
+                        _ -> !demoting && city.members.stream().allMatch(ClusterOperator::reports))
+                .flatMap(old -> city.members.stream()
+                        .filter(other -> city.estate.replication.receives(other.database, old.database))
+                        .findFirst());
+        next.ifPresent(member -> {
+            target(member.name);
+            if (leader.get().database.primaryData) {
+                leader.get().database.stopCleanly();
+            }
+            afterShutdown(leader.get());
+        });
+        return next.isPresent();
+    }
+
+    private void afterShutdown(Member old) {
+        if (old.database.state == Postgres.State.STOPPING) {
+            world().after(50 * World.MS, () -> afterShutdown(old));
+            return;
+        }
+        SimKube.Lock lease = city.kube.lock();
+        if (lease.leader().equals(old.name)
+                && old.database.state == Postgres.State.DOWN
+                && city.kube.answersPatroni()) {
+            city.kube.write(new SimKube.Lock("", lease.renewTime(), 0), lease.version());
+        }
+        if (evicts && cordoned.equals(Optional.of(old)) && !old.vanished()) {
+            old.agent.ifPresent(SimAgent::stop);
+            old.kill();
+            old.vanish();
+        }
+    }
+
     private void tick() {
         if (runs() && !cloning && !promoting && city.kube.answersPatroni()) {
             reconcile();
@@ -110,6 +167,9 @@ final class ClusterOperator {
                 .isEmpty();
         if (!current.equals(target) && !gone) {
             return; // it waits for the target, however long that takes
+        }
+        if (leavesCordonedNode()) {
+            return;
         }
         if (!city.kube.config.standby()) {
             keepPrimary();

@@ -106,8 +106,11 @@ final class Restarts {
         city.members.forEach(Member::wipe);
     }
 
-    /** As patronictl switchover does. */
+    /** As patronictl switchover does, or CloudNativePG when a Node is cordoned. */
     Optional<Runnable> localSwitchover(SimCity city) {
+        if (city.cloudNativePg.isPresent()) {
+            return city.cloudNativePg.get().cordon(false);
+        }
         return primaryOf(city)
                 .flatMap(primary -> city.members.stream()
                         .filter(other ->
@@ -121,6 +124,9 @@ final class Restarts {
 
     /** As a drain does. */
     Optional<Runnable> podDeleted(SimCity city) {
+        if (city.cloudNativePg.isPresent()) {
+            return city.cloudNativePg.get().cordon(true);
+        }
         return primaryOf(city).map(primary -> handOver(primary, primary::replace));
     }
 

@@ -11,15 +11,9 @@ enum SimEngine {
     PATRONI_WITHOUT_AGENT,
     CLOUDNATIVEPG;
 
-    /** These edit Patroni's configuration or its lock, or need its REST API, its bootstrap or its way to stop. */
+    /** These edit Patroni's configuration or its lock, or need its REST API or its bootstrap. */
     private static final Set<Fault> ONLY_PATRONI = Set.of(
-            Fault.CONFIG_EDIT,
-            Fault.UNSOUND_EDIT,
-            Fault.STALE_LEADER,
-            Fault.BALANCER_LATE,
-            Fault.EMPTY_DATABASE,
-            Fault.LOCAL_SWITCHOVER,
-            Fault.POD_DELETED);
+            Fault.CONFIG_EDIT, Fault.UNSOUND_EDIT, Fault.STALE_LEADER, Fault.BALANCER_LATE, Fault.EMPTY_DATABASE);
 
     private static final Set<Fault> ONLY_IF_NAMED =
             Set.of(Fault.LEASE_CHANGED, Fault.SHARD_CHANGED, Fault.CITIES_CHANGED);

@@ -137,14 +137,25 @@ record ClusterOrders(
 
     /** CloudNativePG knows nothing of the permit. If it has chosen another instance, it would wait for that one for ever. */
     private Optional<String> retarget(EstateState estate, ClusterState cluster, String member) {
-        if (cluster.replica() || cluster.suspended() || member.equals(cluster.targetPrimary())) {
+        if (cluster.replica() || cluster.suspended()) {
             return Optional.empty();
+        }
+        if (member.equals(cluster.targetPrimary())) {
+            return awaitsLease(estate, member)
+                    ? done(() -> clusters.releaseLeaseFor(estate.local(), member))
+                    : Optional.empty();
         }
         clusters.target(estate.local(), member, estate.clock().now());
         if (estate.observation().certainlyReadOnly()) {
             clusters.releaseLeaseFor(estate.local(), member);
         }
         return done(() -> clusters.change(estate.local(), cluster, new ClusterChange.Pause()));
+    }
+
+    /** An old primary that was killed has not released the Lease. */
+    private static boolean awaitsLease(EstateState estate, String member) {
+        return estate.observation().members().stream()
+                .allMatch(one -> one.name().equals(member) ? one.promoting() : one.certainlyReadOnly());
     }
 
     /** The one instance that may be primary; empty where any may. */

@@ -89,7 +89,7 @@ public class ClusterPoller {
         estate.timeline().began(written.flatMap(DatabaseStatus::beginning));
         settings.ifPresent(known -> estate.health()
                 .engineFault(
-                        agentFault(estate, cluster.get(), pods.get(), known)
+                        agentFault(estate, pods.get(), known)
                                 .or(() -> unguarded(reports))
                                 .or(() -> disarmed(estate, reports)),
                         fault(estate, cluster.get(), known)));
@@ -250,15 +250,14 @@ public class ClusterPoller {
                                 .formatted(report.member().name(), AgentStatus.CONTAINER));
     }
 
-    private static Optional<String> agentFault(
-            EstateState estate, ClusterState cluster, List<Pod> pods, Observation.Settings settings) {
+    private static Optional<String> agentFault(EstateState estate, List<Pod> pods, Observation.Settings settings) {
         Timing timing = estate.estate().timing();
         Optional<Pod> unfenced =
                 pods.stream().filter(pod -> !AgentClient.hasAgent(pod)).findFirst();
         if (unfenced.isPresent()) {
             return Optional.of(
-                    "%s runs no fencing agent, so nothing stops it: add the annotation cnpg.io/podPatch that kubectl siaga init prints, then run kubectl cnpg restart %s"
-                            .formatted(unfenced.get().getMetadata().getName(), cluster.name()));
+                    "%s runs no fencing agent, so nothing stops it: add the annotation cnpg.io/podPatch that kubectl siaga init prints"
+                            .formatted(unfenced.get().getMetadata().getName()));
         }
 
         if (settings.clockSkew().compareTo(timing.margin()) > 0) {

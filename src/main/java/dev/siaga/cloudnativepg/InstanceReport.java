@@ -80,16 +80,19 @@ record InstanceReport(Member member, Optional<AgentStatus> status, Duration skew
         if (!target) {
             return Member.Role.REPLICA;
         }
-        return !cluster.get().replica() && mayHoldLease(estate, pod)
+        return !cluster.get().replica() && mayHoldLease(estate, pod, status)
                 ? Member.Role.PROMOTING
                 : Member.Role.STANDBY_LEADER;
     }
 
-    /** An instance manager that ran while the permit was valid may have taken the Lease, and can promote without asking again. */
-    private static boolean mayHoldLease(EstateView estate, Pod pod) {
+    /**
+     * An instance manager that ran while the permit was valid may have taken the Lease, and can promote without asking
+     * again. If the permit names another instance, the launcher refuses that as soon as the agent knows.
+     */
+    private static boolean mayHoldLease(EstateView estate, Pod pod, AgentStatus status) {
         return estate.permit() instanceof Permit.Primary permit
                 && permit.member()
-                        .filter(only -> !only.equals(pod.getMetadata().getName()))
+                        .filter(only -> !only.equals(pod.getMetadata().getName()) && !status.permitted())
                         .isEmpty()
                 && Containers.notBefore(pod)
                         .isBefore(Fence.harmlessFrom(permit, estate.estate().timing()));

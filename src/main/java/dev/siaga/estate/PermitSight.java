@@ -33,7 +33,7 @@ public final class PermitSight {
     /** As decisions go by it. */
     Permit permit() {
         return permit instanceof Permit.Primary p && p.closed() && lapsed.isAfter(p.until())
-                ? new Permit.Primary(p.epoch(), lapsed, true)
+                ? new Permit.Primary(p.epoch(), lapsed, true, p.member())
                 : permit;
     }
 

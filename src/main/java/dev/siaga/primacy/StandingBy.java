@@ -38,7 +38,7 @@ public class StandingBy {
             return false;
         }
         Permit.Primary ended =
-                new Permit.Primary(epoch, now.minus(estate.estate().timing().margin()), true);
+                new Permit.Primary(epoch, now.minus(estate.estate().timing().margin()), true, held.member());
         boolean done = PermitRequest.timed(estate, () -> write(estate, stored, ended));
         if (done) {
             estate.permitSealed(ended, held);

@@ -15,6 +15,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The same decisions, with a model of CloudNativePG and of the fencing agent. */
 class CloudNativePgHistoriesTest {
+    /** The faults that the seeds in this class were found with. */
+    private static final List<Fault> WITHOUT_DRAINS = SimEngine.CLOUDNATIVEPG.faults().stream()
+            .filter(fault -> fault != Fault.LOCAL_SWITCHOVER && fault != Fault.POD_DELETED)
+            .toList();
 
     @BeforeAll
     static void failovers_are_not_told_in_the_log() {
@@ -69,7 +73,7 @@ class CloudNativePgHistoriesTest {
     }
 
     private static void assertHolds(long seed, int cities, Estate.Commits commits) {
-        List<Fault> faults = SimEngine.CLOUDNATIVEPG.faults();
+        List<Fault> faults = WITHOUT_DRAINS;
         assertEquals(
                 Optional.empty(),
                 broken(seed, cities, commits, Mutant.NONE, faults),
@@ -103,6 +107,6 @@ class CloudNativePgHistoriesTest {
         var estate = new SimEstate(seed, 3, Estate.Commits.ALONE, engine, Mutant.NONE, null);
 
         assertEquals(
-                Optional.empty(), History.play(seed, estate, engine.faults()).broken());
+                Optional.empty(), History.play(seed, estate, WITHOUT_DRAINS).broken());
     }
 }

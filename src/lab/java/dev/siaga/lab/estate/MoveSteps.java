@@ -26,6 +26,16 @@ final class MoveSteps {
     private static final Pattern DECISION = Pattern.compile("^(\\S+Z) .* decision=(\\w+) reason=(\\w+) ");
 
     private static final Pattern DATABASE = Pattern.compile("^(\\S+) (\\S+) (\\S+) \\[\\d+] LOG: {2}(.*)");
+    /** CloudNativePG's instance manager prints its own lines as JSON, and those of PostgreSQL inside them. */
+    private static final Pattern INSTANCE = Pattern.compile("\"ts\":\"([^\"]+Z)\".*\"(?:msg|message)\":\"([^\"]*)");
+
+    private static final Map<String, String> OF_INSTANCE = Map.of(
+            "Requesting fast shutdown of the PostgreSQL instance",
+            "CloudNativePG asks for a shutdown",
+            "Setting myself as the current designated primary",
+            "CloudNativePG makes it a standby",
+            "Setting myself as primary",
+            "CloudNativePG has the Lease");
     private static final Map<String, String> OF_DATABASE = Map.of(
             "received fast shutdown request",
             "PostgreSQL begins to stop",
@@ -70,13 +80,16 @@ final class MoveSteps {
 
     private static List<Step> logged(Path logs) throws IOException {
         List<Step> steps = new ArrayList<>();
-        try (var files = Files.newDirectoryStream(logs, "*-{operator,patroni}.log")) {
+        try (var files = Files.newDirectoryStream(logs, "*-{operator,patroni,postgres}.log")) {
             for (Path file : files) {
                 var name = file.getFileName().toString();
                 var city = name.substring(0, name.indexOf('-'));
                 // A process that was killed may leave half a character.
                 for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
-                    decision(city, line).or(() -> database(city, line)).ifPresent(steps::add);
+                    decision(city, line)
+                            .or(() -> database(city, line))
+                            .or(() -> instance(name, city, line))
+                            .ifPresent(steps::add);
                 }
             }
         }
@@ -99,5 +112,16 @@ final class MoveSteps {
         var zone = said.group(3).equals("UTC") ? ZoneOffset.UTC : ZoneId.systemDefault();
         var at = LocalDateTime.parse(said.group(1) + "T" + said.group(2)).atZone(zone);
         return Optional.of(new Step(at.toInstant(), city, OF_DATABASE.get(said.group(4))));
+    }
+
+    /** CloudNativePG stops the replicas too, so each step names its instance. */
+    private static Optional<Step> instance(String file, String city, String line) {
+        var said = INSTANCE.matcher(line);
+        if (!file.endsWith("-postgres.log") || !said.find()) {
+            return Optional.empty();
+        }
+        var pod = file.substring(city.length() + 1, file.lastIndexOf('-'));
+        return Optional.ofNullable(OF_DATABASE.getOrDefault(said.group(2), OF_INSTANCE.get(said.group(2))))
+                .map(what -> new Step(Instant.parse(said.group(1)), city, what + " in " + pod));
     }
 }

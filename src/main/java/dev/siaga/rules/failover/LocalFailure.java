@@ -14,6 +14,7 @@ import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.model.UnreachableMembers;
 import dev.siaga.rules.failover.model.WaitOrder;
+import dev.siaga.rules.failover.sync.LocalSuccessor;
 import dev.siaga.rules.words.Longer;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +30,7 @@ final class LocalFailure {
                     Reason.LOCAL_CITY_UNOBSERVED,
                     "this city's %s can't be observed: %s".formatted(s.engineName(), why)));
         }
-        if (downtime(s).compareTo(limit(s, q)) >= 0 || localSuccessor(s, q).isPresent()) {
+        if (downtime(s).compareTo(limit(s, q)) >= 0 || LocalSuccessor.of(s, q).isPresent()) {
             return Optional.empty();
         }
         String longer = shortTerms(q) == 0
@@ -41,12 +42,13 @@ final class LocalFailure {
                         s,
                         "%d s; the primary role is released after %d s%s if another city can take it"
                                 .formatted(downtime(s).toSeconds(), limit(s, q).toSeconds(), longer)),
-                WaitOrder.PUBLISH_PRIMARY,
-                WaitOrder.RELEASE_LEADER_LOCK));
+                LocalSuccessor.isToCome(s)
+                        ? List.of(WaitOrder.PUBLISH_PRIMARY)
+                        : List.of(WaitOrder.PUBLISH_PRIMARY, WaitOrder.RELEASE_LEADER_LOCK)));
     }
 
     static FailoverDecision stepDown(Snapshot s, Reachable q, Holder h) {
-        Optional<Member.Running> successor = localSuccessor(s, q);
+        Optional<Member.Running> successor = LocalSuccessor.of(s, q);
         if (successor.isPresent()) {
             return new StepDown(
                     h.epoch(),
@@ -74,28 +76,6 @@ final class LocalFailure {
                 h.epoch(),
                 Reason.DATABASE_DOWN,
                 withoutPrimary(s, downtime(s).toSeconds() + " s: releasing the primary role"));
-    }
-
-    /**
-     * The member that would take over from the only one that may lead, after a drain or a switchover inside the city.
-     * Waiting can't help, because the permit refuses it. The election then proves that it has every acknowledged write.
-     * It isn't named here if it is known to be behind: the old primary may return, and keep the role in this city.
-     */
-    private static Optional<Member.Running> localSuccessor(Snapshot s, Reachable q) {
-        boolean left = s.estate().engine().restartTimeout().isZero()
-                && s.lastPrimary().isPresent()
-                && s.permit() instanceof Permit.Primary permit
-                && permit.member()
-                        .filter(only ->
-                                s.observation().left(only) || s.observation().passesOver(only))
-                        .isPresent();
-        return q.holdersRecord()
-                .filter(_ -> left && s.observation().leaderless())
-                .flatMap(record -> s.observation()
-                        .furthest()
-                        .filter(member -> member.canLead() && member.position().compareTo(record.position()) >= 0)
-                        .filter(member -> q.heartbeats().values().stream()
-                                .allMatch(city -> city.position().compareTo(member.position()) <= 0)));
     }
 
     private static String withoutPrimary(Snapshot s, String howLong) {

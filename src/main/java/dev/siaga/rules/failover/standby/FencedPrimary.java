@@ -6,6 +6,7 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.sync.LocalSuccessor;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,8 @@ public final class FencedPrimary {
                 || !(s.permit() instanceof Permit.Primary ended)
                 || !ended.endedAt(s.now())
                 || s.observation().settings().isEmpty()
-                || s.observation().members().stream().anyMatch(Member::promoting)) {
+                || s.observation().members().stream().anyMatch(Member::promoting)
+                || LocalSuccessor.awaitsElection(s, q)) {
             return decision;
         }
         if (!s.observation().standsBy()) {
