@@ -21,7 +21,7 @@ public final class ClusterRequirements {
                 when(
                         cluster.slowRestart(),
                         name
-                                + " would refuse connections for long when CloudNativePG restarts it after a promotion: set spec.smartShutdownTimeout to 0, or spec.primaryUpdateStrategy to supervised"),
+                                + " would refuse connections for long when CloudNativePG restarts its primary: set spec.smartShutdownTimeout to 0, or spec.primaryUpdateStrategy to supervised"),
                 when(
                         cluster.named(cluster.self()).isEmpty(),
                         "%s has no external cluster for itself: add one named %s to spec.externalClusters"
