@@ -9,6 +9,7 @@ import org.junit.platform.suite.api.Suite;
         names = {
             "dev.siaga.adapter.prometheus.IndicatorReaderIT",
             "dev.siaga.adapter.prometheus.QueriesIT",
+            "dev.siaga.slo.ImportedAlertsIT",
             "dev.siaga.slo.RecordedReaderIT",
             "dev.siaga.agent.ArchiveModeIT",
             "dev.siaga.agent.InspectionIT",
