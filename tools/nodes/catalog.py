@@ -150,11 +150,16 @@ def percona() -> list[Image]:
 def cloudnativepg() -> list[Image]:
     """The operator is also the instance manager: it copies itself into each database Pod."""
     manager = "operator/manager_" + ARCHITECTURE
+    plugin, barman = Layer(files={"/manager": tool("BARMAN_PLUGIN") / "manager"}), tool("BARMAN")
     return [
         Image(["ghcr.io/cloudnative-pg/cloudnative-pg:1.31.0"],
               [DEBIAN, Layer(files={"/" + manager: tool("CLOUDNATIVEPG") / "manager"}, links={"/manager": manager})], ["/manager"], user="65532"),
         # The operator reads PostgreSQL's version from the tag.
         Image(["lab.invalid/postgresql:" + os.environ["SIAGA_POSTGRES_VERSION"]], [*postgresql(), accounts(26)], user="26", env=database_env()),
+        # The Barman Cloud plugin, and the sidecar that it adds to each instance. The manifest in its source has these names.
+        Image(["ghcr.io/cloudnative-pg/plugin-barman-cloud-testing:main"], [DEBIAN, plugin], ["/manager"], user="10001"),
+        Image(["ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar-testing:main"], [DEBIAN, plugin, Layer(files={str(barman): barman}), accounts(26)],
+              ["/manager"], user="26", env={"PATH": "%s/bin:%s" % (barman, DEBIAN_PATH)}),
     ]
 
 

@@ -24,6 +24,7 @@ public final class Lab implements AutoCloseable {
     private final Map<City, LabCity> cities = new LinkedHashMap<>();
     private final Optional<LabWitness> witness;
     private ControlSocket control;
+    private Optional<ObjectStore> objectStore = Optional.empty();
 
     private Lab(Path runFolder, Path images, Layout layout, Progress progress) {
         this.layout = layout;
@@ -130,6 +131,15 @@ public final class Lab implements AutoCloseable {
     /** What decides which city is primary. */
     public LabQuorum quorum() {
         return new LabQuorum(quorum, cities, layout.quorumUsers());
+    }
+
+    /** It starts when it is first asked for. */
+    public synchronized ObjectStore objectStore() {
+        if (objectStore.isEmpty()) {
+            objectStore =
+                    Optional.of(ObjectStore.start(run.folder("object-store"), logs().resolve("object-store.log")));
+        }
+        return objectStore.get();
     }
 
     public Path runFolder() {
@@ -310,6 +320,7 @@ public final class Lab implements AutoCloseable {
         }
         inEveryCity(LabCity::close);
         witness.ifPresent(LabWitness::close);
+        objectStore.ifPresent(ObjectStore::close);
         network.remove();
     }
 }

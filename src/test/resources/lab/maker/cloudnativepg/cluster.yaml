@@ -25,6 +25,7 @@ metadata:
 spec:
   instances: 2
   imageName: lab.invalid/postgresql:{{postgres}}
+  inheritedMetadata: {labels: {estate: orders}}
   storage: {size: 1Gi}
   affinity: {podAntiAffinityType: required}
   smartShutdownTimeout: 0
@@ -34,6 +35,7 @@ spec:
   postgresql:
     parameters: {max_connections: "50", max_wal_size: 256MB, wal_keep_size: 128MB, shared_buffers: 16MB}
     pg_hba: [host all all all trust] # a login by SCRAM costs the lab's probes too much
+  plugins: [{{plugins}}]
   managed:
     services:
       additional:

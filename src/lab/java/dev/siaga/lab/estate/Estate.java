@@ -45,6 +45,7 @@ public final class Estate extends Databases {
     /** The same in only some of the lab's cities. */
     static Estate deploy(Lab lab, Maker maker, List<City> cities, Progress progress) {
         var estate = new Estate(lab, maker);
+        maker.prepare(lab);
         cities.parallelStream()
                 .forEach(city -> lab.applyManifests(
                         city.name(),

@@ -1,6 +1,7 @@
 package dev.siaga.lab.maker;
 
 import dev.siaga.lab.City;
+import dev.siaga.lab.Lab;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,9 @@ public interface Maker {
 
     /** The arguments for tools/install. */
     List<String> tools();
+
+    /** Starts what its manifests need outside the cities. */
+    default void prepare(Lab lab) {}
 
     /**
      * Files and kustomization folders for one city, to be applied in this order. The first of all cities begins as primary, the others follow it.
