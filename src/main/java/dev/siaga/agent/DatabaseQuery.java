@@ -47,7 +47,8 @@ final class DatabaseQuery {
                 'reportsReceived', received IS NOT NULL,
                 'replayPaused', pg_is_wal_replay_paused(),
                 'streaming', streamed IS NOT NULL,
-                'receiverRuns', EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver'),
+                'receiverRuns', EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver'
+                                        OR backend_type = 'startup' AND wait_event = 'RestoreCommand'),
                 'disconnectMarker', CASE WHEN current_setting('primary_conninfo') LIKE '%host=''127.0.0.1''%'
                                          THEN current_setting('siaga.disconnected', true) END,
                 'lastCommitMillis', (extract(epoch FROM pg_last_xact_replay_timestamp()) * 1000)::bigint) END)

@@ -86,6 +86,25 @@ class LocalDatabaseIT {
     }
 
     @Test
+    void a_standby_that_waits_for_its_archive_may_still_start_a_wal_receiver() throws Exception {
+        execute("ALTER SYSTEM SET restore_command = 'while [ -e silent ]; do sleep 0.1; done; false'");
+        execute("ALTER SYSTEM SET wal_retrieve_retry_interval = '1s'");
+        assertEquals(0, server.run("pg_ctl", "stop", "-D", server.data.toString()), server::log);
+        server.startAsStandby();
+        await().atMost(SOON).ignoreExceptions().until(() -> !receiverRuns());
+
+        Path silent = Files.createFile(server.data.resolve("silent"));
+        await().atMost(SOON).until(this::receiverRuns);
+
+        Files.delete(silent);
+        await().atMost(SOON).until(() -> !receiverRuns());
+    }
+
+    private boolean receiverRuns() throws IOException, InterruptedException {
+        return status().standby().orElseThrow().receiverRuns();
+    }
+
+    @Test
     void an_idle_primary_and_commits_that_wait_for_a_standby_are_no_stall() throws Exception {
         execute("ALTER SYSTEM SET synchronous_standby_names = 'absent'");
         execute("SELECT pg_reload_conf()");

@@ -43,7 +43,8 @@ public record DatabaseStatus(
 
     /**
      * @param reportsReceived false while it still replays the WAL that it had before its start
-     * @param receiverRuns also while the WAL receiver only connects
+     * @param receiverRuns also while the WAL receiver only connects, and while {@code restore_command} runs: after that,
+     *     PostgreSQL starts a receiver for its earlier source before it reads its settings again
      * @param disconnectMarker the value of {@code siaga.disconnected} that is in effect, while its source is nowhere
      */
     public record Standby(
