@@ -75,6 +75,11 @@ public record Tools(Path controlPlane, Path node, Path postgres, Path patroni, P
         return folders("percona-operator").get("SIAGA_PERCONA_OPERATOR");
     }
 
+    /** The folder of Flux's source-controller and kustomize-controller, with their CRDs in {@code config/crd/bases}. */
+    static Path flux() {
+        return folders("flux").get("SIAGA_FLUX");
+    }
+
     private static Map<String, Path> folders(String... more) {
         return variables(List.of(more)).entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, variable -> Path.of(variable.getValue())));
