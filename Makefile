@@ -179,7 +179,7 @@ LABS ?= 1
 test-all: preflight image-bases target/test.classpath ## All of `make test`, and the long fault scenarios: switchovers, partitions, step-downs, quorum faults (LABS= at once; docs/testing.md)
 	@case "$(LABS)" in [1-9]) ;; *) echo "LABS is how many labs run at once: give a number from 1 to 9" >&2; exit 1 ;; esac
 	@tools/earlier-release $(EARLIER) >/dev/null
-	$(call run-tests, -DexcludedGroups=none -Dlabs=$(LABS), WHOLE=whole, tracing percona-operator cloudnativepg debezium backups)
+	$(call run-tests, -DexcludedGroups=none -Dlabs=$(LABS), WHOLE=whole, tracing percona-operator flux cloudnativepg debezium backups)
 
 NATIVE_UNIT = UnansweredTest,SloImportTest
 NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentRestartIT,UnfinishedStartIT,FailoverIT,NoMoveIT

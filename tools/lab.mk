@@ -39,7 +39,7 @@ fault: HEAP = 768m
 fault: jdk $(if $(NAME),preflight image-base) target/test.classpath ## One fault on three real cities, by itself: NAME=power-cut; without a name lists all
 	@$(MVN) -q $(if $(NAME),package -DskipTests,test-compile)
 	@$(JAVA_OF_TESTS) dev.siaga.lab.estate.FaultMain $(if $(NAME),find "$(NAME)")
-	$(if $(NAME),@tools/install $(if $(filter traced-%,$(NAME)),tracing) $(if $(filter change-capture,$(NAME)),debezium) $(if $(filter point-in-time major-upgrade%,$(NAME)),backups) $(if $(filter zalando-%,$(NAME)),zalando) $(if $(filter percona-%,$(NAME)),percona-operator) $(if $(filter cloudnativepg-%,$(NAME)),cloudnativepg) >/dev/null)
+	$(if $(NAME),@tools/install $(if $(filter traced-%,$(NAME)),tracing) $(if $(filter change-capture,$(NAME)),debezium) $(if $(filter point-in-time major-upgrade%,$(NAME)),backups) $(if $(filter zalando-%,$(NAME)),zalando) $(if $(filter percona-%,$(NAME)),percona-operator) $(if $(filter cloudnativepg-%,$(NAME)),cloudnativepg) $(if $(findstring gitops,$(NAME)),flux) >/dev/null)
 	$(if $(filter upgrade,$(NAME)),@tools/earlier-release $(EARLIER) >/dev/null)
 	$(if $(NAME),@$(IN_SANDBOX) dev.siaga.lab.estate.FaultMain play "$(NAME)")
 

@@ -51,14 +51,23 @@ public final class Estate extends Databases {
                         city.name(),
                         maker.manifests(city, cities, lab.overlayFolder(city, "estate"))
                                 .toArray(Path[]::new)));
+        return estate.awaitFirstPrimary(cities, progress);
+    }
+
+    /** The same wait, where the caller has had the manifests applied. */
+    static Estate deployedByOthers(Lab lab, Maker maker, Progress progress) {
+        return new Estate(lab, maker).awaitFirstPrimary(lab.everyCity(), progress);
+    }
+
+    private Estate awaitFirstPrimary(List<City> cities, Progress progress) {
         var first = cities.getFirst();
         Patience.until(
                 "one primary in " + first + " and all others streaming",
                 maker.toStream().multipliedBy(cities.size()),
-                () -> estate.isStreaming(first, cities));
-        maker.furnish(estate.awaitPrimary().address());
+                () -> isStreaming(first, cities));
+        maker.furnish(awaitPrimary().address());
         progress.say("PostgreSQL: " + first + " is primary, " + first.nearest(cities) + " stream from it");
-        return estate;
+        return this;
     }
 
     /** Who made it. */
