@@ -14,6 +14,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MoveStepsTest {
     @Test
+    void a_step_of_cloudnativepg_names_its_instance(@TempDir Path logs) throws IOException {
+        Files.writeString(logs.resolve("jakarta-orders-db-jakarta-2-postgres.log"), """
+                {"level":"info","ts":"2026-12-26T04:55:01.1Z","logger":"instance-manager","msg":"Setting myself as primary"}
+                {"level":"info","ts":"2026-12-26T04:55:01.5Z","logger":"postgres","msg":"record","record":{"message":"received promote request"}}
+                """);
+
+        assertEquals(
+                List.of(
+                        " 1.10 s jakarta: CloudNativePG has the Lease in orders-db-jakarta-2",
+                        " 1.50 s jakarta: PostgreSQL begins its promotion in orders-db-jakarta-2",
+                        " 2.00 s jakarta: its client writes again"),
+                MoveSteps.of(logs, Instant.parse("2026-12-26T04:55:00Z"), Map.of("jakarta", Duration.ofSeconds(2))));
+    }
+
+    @Test
     void each_step_of_this_move_is_told_once_in_the_order_of_time(@TempDir Path logs) throws IOException {
         Files.writeString(logs.resolve("jakarta-siaga-1-operator.log"), """
                 2026-12-26T04:00:00.000Z INFO  [DecisionReports] city=jakarta decision=Serve reason=Serving epoch=3 it is primary
