@@ -45,6 +45,10 @@ spec:
   sourceRef: {kind: GitRepository, name: siaga}
   path: config/samples/complete/bandung
   prune: false # neither a database nor its fence is deleted because a file was
+  healthCheckExprs: # by Ready, Flux would wait for the other cities, and these wait for this one
+    - apiVersion: siaga.dev/v1alpha1
+      kind: FailoverPolicy
+      current: status.conditions.exists(c, c.type == 'Valid' && c.status == 'True')
   ignore: # Siaga moves the primary by these fields
     - target: {group: postgresql.cnpg.io, kind: Cluster}
       paths: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected, /spec/postgresql/parameters/archive_mode]
@@ -91,6 +95,10 @@ spec:
   sourceRef: {kind: GitRepository, name: siaga}
   path: config/samples/complete/surabaya
   prune: false # neither a database nor its fence is deleted because a file was
+  healthCheckExprs: # by Ready, Flux would wait for the other cities, and these wait for this one
+    - apiVersion: siaga.dev/v1alpha1
+      kind: FailoverPolicy
+      current: status.conditions.exists(c, c.type == 'Valid' && c.status == 'True')
   ignore: # Siaga moves the primary by these fields
     - target: {group: postgresql.cnpg.io, kind: Cluster}
       paths: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected, /spec/postgresql/parameters/archive_mode]
@@ -140,6 +148,10 @@ spec:
   sourceRef: {kind: GitRepository, name: siaga}
   path: config/samples/complete/jakarta
   prune: false # neither a database nor its fence is deleted because a file was
+  healthCheckExprs: # by Ready, Flux would wait for the other cities, and these wait for this one
+    - apiVersion: siaga.dev/v1alpha1
+      kind: FailoverPolicy
+      current: status.conditions.exists(c, c.type == 'Valid' && c.status == 'True')
   ignore: # Siaga moves the primary by these fields
     - target: {group: postgresql.cnpg.io, kind: Cluster}
       paths: [/spec/replica, /spec/bootstrap, /spec/postgresql/synchronous, /spec/postgresql/parameters/siaga.disconnected, /spec/postgresql/parameters/archive_mode]
