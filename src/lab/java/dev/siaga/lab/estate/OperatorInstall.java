@@ -47,6 +47,10 @@ public final class OperatorInstall {
         lab.quorum().giveUsers(POLICY_NAME);
         lab.everyCity().parallelStream().forEach(city -> awaitReplicas(lab, city));
         progress.say("Siaga: " + lab.layout().operators() + " of it run in each city");
+        awaitAdoption(lab, progress);
+    }
+
+    static void awaitAdoption(Lab lab, Progress progress) {
         var policies = new Policies(lab);
         var first = lab.everyCity().getFirst();
         Patience.until(
@@ -62,8 +66,12 @@ public final class OperatorInstall {
     }
 
     private static void applyOperator(Lab lab, Layout layout, City city) {
-        lab.applyManifests(
-                city.name(), OPERATOR.overlay(lab.overlayFolder(city, "siaga"), wordsOfOperator(lab, layout, city)));
+        lab.applyManifests(city.name(), operator(lab, layout, city));
+    }
+
+    /** Writes a city's overlay of Siaga. */
+    static Path operator(Lab lab, Layout layout, City city) {
+        return OPERATOR.overlay(lab.overlayFolder(city, "siaga"), wordsOfOperator(lab, layout, city));
     }
 
     /** Applies the estate's policy and its CityClusters in one city. */
@@ -120,7 +128,8 @@ public final class OperatorInstall {
                         .collect(Collectors.joining()));
     }
 
-    private static Path estate(Lab lab, Maker maker, Path file, Template... parts) {
+    /** Writes the estate's manifests. */
+    static Path estate(Lab lab, Maker maker, Path file, Template... parts) {
         var cities = lab.everyCity();
         var text = POLICY.filled(Map.of(
                         "cities", names(cities), "first", cities.getFirst().name()))
