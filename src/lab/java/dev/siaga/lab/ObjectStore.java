@@ -61,19 +61,6 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** It takes connections and answers none, until it is thawed. */
-    public void freeze() {
-        send(Signal.STOP);
-    }
-
-    public void thaw() {
-        send(Signal.CONT);
-    }
-
-    private void send(Signal signal) {
-        Command.run("kill", "-" + signal, Long.toString(process.pid()));
-    }
-
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
