@@ -6,6 +6,7 @@ import dev.siaga.adapter.wire.PemTls;
 import dev.siaga.cli.doctor.ClusterTls;
 import dev.siaga.cli.doctor.ClusterTls.Login;
 import dev.siaga.cli.doctor.ClusterTls.Pem;
+import dev.siaga.rules.failover.model.Estate;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -73,11 +74,17 @@ final class ClusterSecrets {
     }
 
     private ClusterTls tls() {
-        Map<String, Login> entries = new HashMap<>();
+        ClusterState cluster = ClusterState.parse(document);
+        Map<String, JsonNode> byName = new HashMap<>();
         document.at("/spec/externalClusters")
-                .forEach(entry -> entries.put(entry.path("name").asText(), login(entry)));
+                .forEach(entry -> byName.put(entry.path("name").asText(), entry));
+        Map<Estate.Upstream, Login> entries = new HashMap<>();
+        cluster.externals().stream()
+                .flatMap(entry -> entry.address().stream())
+                .forEach(address ->
+                        cluster.at(address).ifPresent(used -> entries.put(address, login(byName.get(used.name())))));
         return new ClusterTls(
-                ClusterState.parse(document),
+                cluster.name(),
                 pem(Role.SERVER.secret(document), CERTIFICATE),
                 pem(Role.CLIENT_AUTHORITY.secret(document), AUTHORITY),
                 entries,

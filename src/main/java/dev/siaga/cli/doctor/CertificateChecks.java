@@ -37,7 +37,7 @@ public final class CertificateChecks {
         others.forEach(other -> worst(own.loginAt(other.address()), other.tls())
                 .ifPresent(doubt ->
                         cities.computeIfAbsent(doubt, _ -> new ArrayList<>()).add(other.name())));
-        String name = own.cluster().name();
+        String name = own.cluster();
         return cities.isEmpty()
                 ? List.of(Finding.good(CHECK, name + " and the other cities trust each other's authorities"))
                 : cities.entrySet().stream()

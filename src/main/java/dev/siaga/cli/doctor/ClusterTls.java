@@ -1,6 +1,5 @@
 package dev.siaga.cli.doctor;
 
-import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.rules.failover.model.Estate;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -10,11 +9,11 @@ import java.util.Optional;
 /**
  * The certificates that a Cluster of CloudNativePG shows and trusts.
  *
- * @param entries by the name of the external cluster
+ * @param entries by the address of the external cluster
  * @param added what an entry has that Siaga's patch adds
  */
 public record ClusterTls(
-        ClusterState cluster, Pem server, Pem clientAuthority, Map<String, Login> entries, Login added) {
+        String cluster, Pem server, Pem clientAuthority, Map<Estate.Upstream, Login> entries, Login added) {
 
     /**
      * The certificates in one key of a Secret.
@@ -27,8 +26,6 @@ public record ClusterTls(
     public record Login(Optional<Pem> serverAuthority, Optional<Pem> certificate) {}
 
     Login loginAt(Optional<Estate.Upstream> address) {
-        return address.flatMap(cluster::at)
-                .map(entry -> entries.get(entry.name()))
-                .orElse(added);
+        return address.map(entries::get).orElse(added);
     }
 }

@@ -3,8 +3,6 @@ package dev.siaga.cli.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.wire.PemTls;
 import dev.siaga.cli.doctor.CertificateChecks.OtherCity;
 import dev.siaga.cli.doctor.ClusterTls.Login;
@@ -105,8 +103,7 @@ class CertificateChecksTest {
     }
 
     private static ClusterTls tls(Pem server, Pem clientAuthority, Login login) {
-        return new ClusterTls(
-                ClusterState.parse(JsonNodeFactory.instance.objectNode()), server, clientAuthority, Map.of(), login);
+        return new ClusterTls("orders-db", server, clientAuthority, Map.of(), login);
     }
 
     private static Pem authority(CertificateAuthority authority) {
