@@ -5,6 +5,9 @@ The copies lie beside the data folder, in siaga-kept-wal, for seven days. SIAGA_
 WAL alone yields no rows, so a member that has commits of its own also keeps its data, in the format of pg_basebackup -Ft -z.
 If either copy can't be made, the rewind waits until one can, or until Patroni's dynamic configuration allows it: siaga_rewind.
 A rewind that begins while that configuration says siaga_paused waits for the same permission, before any copy is made.
+
+With CloudNativePG, rewind.sh runs it. Such a Pod may write nothing to Kubernetes, so the fencing agent passes on the reports, which
+are files in SIAGA_GUARD_REPORTS. It writes the permission to the file SIAGA_GUARD_PERMISSION.
 """
 from __future__ import annotations
 
@@ -31,12 +34,13 @@ from typing import Any, Callable, Iterator, NamedTuple
 VERSION = "4"
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 MEMBER = os.environ.get("POD_NAME") or socket.gethostname()
+REPORTS = Path(os.environ["SIAGA_GUARD_REPORTS"]) if "SIAGA_GUARD_REPORTS" in os.environ else None
 KEPT_SECONDS = 7 * 24 * 3600
 DISK_SHARE = 0.1  # all copies together take no more of the disk than this, and leave as much free
 RETRY_SECONDS = 2
 LONGEST_PAUSE_SECONDS = 300
 SOURCE_SECONDS = 30  # after that the primary has probably moved, and Patroni must choose the source again
-REPORT_BYTES = 700_000  # a ConfigMap holds 1 MiB
+REPORT_BYTES = 100_000 if REPORTS else 700_000  # an answer of the agent holds 256 KiB, and a ConfigMap 1 MiB
 MOST_TABLES = 500  # in the totals of a report
 SHORT_LIST = 3  # the exit status of lost-transactions.py
 TRANSACTIONS = "transactions.json.gz"
@@ -94,8 +98,38 @@ def kubernetes(method: str, path: str, body: Any = None) -> int:
         return 0
 
 
+def store(file: Path, text: str | None) -> bool:
+    """Writes or removes a report for the agent."""
+    try:
+        if text is None:
+            file.unlink(missing_ok=True)
+        else:
+            unfinished = file.with_name("%d.new" % os.getpid())
+            unfinished.write_text(text)
+            unfinished.rename(file)
+    except OSError:
+        return False
+    return True
+
+
 def annotate(annotations: dict[str, str | None]) -> bool:
+    if REPORTS:
+        return all([store(REPORTS / Path(name).name, text) for name, text in annotations.items()])
     return kubernetes("PATCH", "pods/" + MEMBER, {"metadata": {"annotations": {"siaga.dev/guards": VERSION, **annotations}}}) == 200
+
+
+def create_list(name: str, config_map: dict[str, Any]) -> int:
+    """Answers as kubernetes() does."""
+    if REPORTS:
+        return 201 if store(REPORTS / name, json.dumps(config_map)) else 0
+    return kubernetes("POST", "configmaps", {"metadata": {"name": name, "labels": {"siaga.dev/lost-transactions": "true"}}, **config_map})
+
+
+def delete_list(name: str) -> None:
+    if REPORTS:
+        store(REPORTS / name, None)
+    else:
+        kubernetes("DELETE", "configmaps/" + name)
 
 
 def timelines(history: str, last: int) -> list[Start]:
@@ -107,9 +141,11 @@ def timelines(history: str, last: int) -> list[Start]:
 
 def own_part(wal: Path, source: str) -> list[Start]:
     """The timelines of this member from the fork on. Empty if both are on one timeline: pg_rewind then changes nothing."""
+    # The last checkpoint of a standby can be minutes old, and pg_rewind goes by the later timeline.
     answer = output("psql", "-XAtw", "-d", source, "-c", """
-        SELECT timeline_id, CASE WHEN timeline_id > 1 THEN pg_catalog.encode(pg_catalog.pg_read_binary_file(
-          'pg_wal/' || lpad(upper(to_hex(timeline_id)), 8, '0') || '.history'), 'hex') END FROM pg_catalog.pg_control_checkpoint()""")
+        SELECT newest, CASE WHEN newest > 1 THEN pg_catalog.encode(pg_catalog.pg_read_binary_file(
+          'pg_wal/' || lpad(upper(to_hex(newest)), 8, '0') || '.history'), 'hex') END
+        FROM pg_catalog.pg_control_checkpoint(), pg_catalog.pg_control_recovery(), greatest(timeline_id, min_recovery_end_timeline) newest""")
     number, history = answer.strip().split("|")
     theirs = timelines(bytes.fromhex(history).decode("latin-1"), int(number))
     control = output("pg_controldata", str(wal.parent))
@@ -238,7 +274,7 @@ class Copies:
     def prune(self) -> None:
         for copy in [copy for copy in self.all() if copy["expiresAt"] <= time.strftime(TIME, time.gmtime())]:
             if "report" in copy:
-                kubernetes("DELETE", "configmaps/" + copy["report"])
+                delete_list(copy["report"])
             shutil.rmtree(self.folder / Path(copy["folder"]).name, ignore_errors=True)
 
     def publish(self, more: dict[str, str | None]) -> bool:
@@ -319,6 +355,8 @@ class Copies:
         end = max(control_position(self.data, "Latest checkpoint location") + 1, control_position(self.data, "Minimum recovery ending location"))
         command = [sys.executable, str(Path(__file__).with_name("lost-transactions.py")), str(target), *map(str, starts),
                    "--source", source, "--reaches", "%X/%X" % divmod(end, 1 << 32)]
+        if REPORTS:
+            command += ["--names", str(REPORTS / "names.json")]
         with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE) as lister, gzip.open(target / TRANSACTIONS, "wb") as file:
             file.writelines(lister.stdout or ())
         if lister.returncode not in (0, SHORT_LIST):
@@ -337,9 +375,8 @@ class Copies:
             target = self.folder / Path(copy["folder"]).name
             if (copy.get("transactions") or copy.get("transactionsAtLeast")) and "report" not in copy:
                 name = "%s-lost-%s" % (MEMBER, target.name)
-                status = kubernetes("POST", "configmaps", {"metadata": {"name": name, "labels": {"siaga.dev/lost-transactions": "true"}},
-                                                           "data": {file.name: file.read_text() for file in target.glob(TOTALS)},
-                                                           "binaryData": {TRANSACTIONS: base64.b64encode(beginning(target / TRANSACTIONS)).decode()}})
+                status = create_list(name, {"data": {file.name: file.read_text() for file in target.glob(TOTALS)},
+                                            "binaryData": {TRANSACTIONS: base64.b64encode(beginning(target / TRANSACTIONS)).decode()}})
                 if status == 0:
                     return False
                 if status in (201, 409):
@@ -350,7 +387,7 @@ class Copies:
 
 def configured(data: Path, key: str) -> Any:
     try:
-        return json.loads((data / "patroni.dynamic.json").read_text()).get(key)
+        return json.loads(Path(os.environ.get("SIAGA_GUARD_PERMISSION") or data / "patroni.dynamic.json").read_text()).get(key)
     except (OSError, ValueError):
         return None
 
@@ -404,7 +441,8 @@ def keep_or_wait(copies: Copies, source: str) -> None:
                 answered = time.monotonic()
                 pause = max(pause, min(10 * (answered - began), LONGEST_PAUSE_SECONDS))  # a copy that fails late must not keep the disk busy
                 if str(failure) != told:
-                    say("the rewind waits: %s. To go on without a copy: patronictl edit-config --set siaga_rewind=%s" % (failure, rewind))
+                    remedy = "see kubectl siaga discard" if REPORTS else "patronictl edit-config --set siaga_rewind=" + rewind
+                    say("the rewind waits: %s. To go on without a copy: %s" % (failure, remedy))
                 if str(failure) != told or not reported:
                     told = str(failure)
                     first_commit = failure.first_commit if isinstance(failure, DataNotKept) else None

@@ -191,11 +191,28 @@ class Tables:
         self.unread = {row[0]: row[1] for row in query(source, "SELECT oid, datname FROM pg_database")} if source else {}
         self.names: dict[str, str] = {}
 
-    def name(self, relation: str) -> str:
-        database = self.unread.pop(relation.split("/")[1], None)
+    def read(self, oid: str) -> None:
+        database = self.unread.pop(oid, None)
         if database is not None and time.monotonic() < self.deadline:
             quoted = database.replace("\\", "\\\\").replace("'", "\\'")
             self.names.update((row[0], row[1]) for row in query("%s dbname='%s'" % (self.source, quoted), NAMES))
+
+    def all(self) -> dict[str, str]:
+        for oid in list(self.unread):
+            self.read(oid)
+        return self.names
+
+    def load(self, file: str) -> None:
+        """A list without names is better than none, so a missing file is no failure."""
+        try:
+            with open(file, encoding="ascii") as saved:
+                self.names.update(json.load(saved))
+        except (OSError, ValueError) as why:
+            print("lost-transactions: the names in %s can't be read: %s" % (file, why), file=sys.stderr)
+
+    def name(self, relation: str) -> str:
+        if relation not in self.names:
+            self.read(relation.split("/")[1])
         return self.names.get(relation, "unknown (file %s)" % relation)
 
 
@@ -210,15 +227,24 @@ def described(commit: Commit, names: Tables) -> dict[str, Any]:
 
 def main() -> None:
     options = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    options.add_argument("folder")
-    options.add_argument("starts", nargs="+", type=start, metavar="TIMELINE:POSITION")
+    options.add_argument("folder", nargs="?")
+    options.add_argument("starts", nargs="*", type=start, metavar="TIMELINE:POSITION")
     options.add_argument("--source", help="keywords of a connection to the same database, which knows the names of the tables")
+    options.add_argument("--print-names", action="store_true", help="print only the names of all tables of the source")
+    options.add_argument("--names", metavar="FILE", help="what --print-names has printed")
     options.add_argument("--reaches", type=position, default=0, metavar="POSITION", help="how far the WAL is known to go")
     options.add_argument("--seconds", type=int, default=120, help="after this time the list ends (default: %(default)s)")
     given = options.parse_args()
     deadline = time.monotonic() + given.seconds
+    if given.print_names:
+        json.dump(Tables(given.source, deadline).all(), sys.stdout)
+        return
+    if not given.starts:
+        options.error("name a folder, and the timeline and the position of the fork")
     wal = Wal(given.folder, deadline)
     names = Tables(given.source, deadline)
+    if given.names:
+        names.load(given.names)
     # Each transaction has its own line, so that neither this program nor a reader must hold the whole list.
     print("[", end="")
     try:

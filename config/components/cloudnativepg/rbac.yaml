@@ -15,6 +15,9 @@ rules:
   - apiGroups: [postgresql.cnpg.io] # the snapshots from which its new replicas would start
     resources: [backups]
     verbs: [list]
+  - apiGroups: [""] # the list of lost transactions, when its copy has expired
+    resources: [configmaps]
+    verbs: [delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -9,6 +9,7 @@
 #   promoting  exists from pg_ctl promote until the next start; the restore_command of docs/backups.md reads it too
 #   always     exists if CloudNativePG has started this run of PostgreSQL with archive_mode = always
 #   kept.conf  is included last by postgresql.conf, and keeps that archive_mode from a promotion until the next start
+#   rewind-allowed  by the agent, with CloudNativePG: the ID of a rewind that may go on without its copy
 #   socket     by socket-relay.py, with Patroni: leads to PostgreSQL's own Unix socket
 #   run        is open in every process of one run of PostgreSQL, as descriptor 9
 state=${0%/*}/state name=${0##*/}
@@ -126,6 +127,7 @@ for argument; do
   esac
 done
 
+[ ! -e "${0%/*}/rewind.sh" ] || "${0%/*}/rewind.sh" "$data" "${real%/*}" 8<&- || exit 1
 [ ! -e "$data/custom.conf" ] || prepare_archive_mode
 postmaster=$$ role=standby
 [ -e "$data/standby.signal" ] || { role=primary; require_deadline; }

@@ -30,7 +30,7 @@ class RoomsTest {
             entry("adapter", "rules"),
             entry("operator", "api adapter"),
             entry("estate", "rules api adapter operator"),
-            entry("engine", "rules api adapter operator estate"),
+            entry("engine", "rules api adapter operator estate quorum"),
             entry("agent", "rules adapter operator"),
             entry("cloudnativepg", "rules adapter operator estate engine city"),
             entry("city", "rules api adapter operator estate engine"),

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +74,11 @@ public record Layout(
     public Layout with(Map<City, String> sizes) {
         return new Layout(
                 cities, sizes, operators, settings, quorumUsers, release, keptAddresses, defaultPolicy, byPlugin);
+    }
+
+    /** Before a rewind, the guards keep no copy on a disk that is nine tenths full, as this machine's may be. */
+    public Layout withRoomForCopies() {
+        return with(cities.stream().collect(Collectors.toMap(city -> city, _ -> "2g")));
     }
 
     /** The same with one more setting of Siaga. */

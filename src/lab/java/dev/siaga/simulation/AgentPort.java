@@ -31,6 +31,16 @@ final class AgentPort extends AgentClient {
         database(pod);
     }
 
+    @Override
+    public void rewind(Pod pod, long timeline) throws IOException {
+        agent(pod).rewind.begin(timeline);
+    }
+
+    @Override
+    public void allowRewind(Pod pod, String id) throws IOException {
+        agent(pod).rewind.allow(id);
+    }
+
     private SimAgent agent(Pod pod) throws IOException {
         return city.named(pod.getMetadata().getName())
                 .flatMap(member -> member.agent)

@@ -53,7 +53,7 @@ final class CityStorage {
 
     Storage.Inspection inspect(Discard discard, boolean make) {
         Discarding can = estate.scenario.discarding();
-        if (discard.kind() == Discard.Kind.REWIND) {
+        if (discard.kind() == Discard.Kind.REWIND || discard.kind() == Discard.Kind.REWIND_WITHOUT_COPY) {
             return Storage.Inspection.of(beforeRewind(can, discard, make));
         }
         List<Member> old =
@@ -68,7 +68,7 @@ final class CityStorage {
 
     /** A retained volume is no copy here, and neither is the snapshot of an earlier rewind. */
     private Copy beforeRewind(Discarding can, Discard discard, boolean make) {
-        if (can.guards()) {
+        if (can.guards() && discard.kind() == Discard.Kind.REWIND) {
             return Copy.ASSURED;
         }
         return can.volumes() == Discarding.Volumes.WITH_SNAPSHOTS

@@ -10,9 +10,12 @@ import dev.siaga.city.VanishedPods;
 import dev.siaga.cloudnativepg.CloudNativePgEngine;
 import dev.siaga.cloudnativepg.ClusterCloning;
 import dev.siaga.cloudnativepg.ClusterPoller;
+import dev.siaga.cloudnativepg.ClusterRewinds;
 import dev.siaga.cloudnativepg.Clusters;
 import dev.siaga.cloudnativepg.Instances;
 import dev.siaga.engine.Engine;
+import dev.siaga.engine.GuardReports;
+import dev.siaga.engine.LostLists;
 import dev.siaga.engine.SwitchoverCheckpoint;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
@@ -43,12 +46,18 @@ final class ClusterPorts {
     static Engine engine(SimCity city, InlineThreads threads, VanishedPods vanished) {
         var clusters = new SimClusters(city);
         var instances = new SimInstances(city, threads, vanished);
+        var poller = new ClusterPoller(clusters, instances, new NoNodes(), threads);
+        var cloning = new SimCloning(city);
+        var agents = new AgentPort(city);
         return new CloudNativePgEngine(
                 clusters,
                 instances,
-                new ClusterPoller(clusters, instances, new NoNodes(), threads),
-                new SimCloning(city),
-                new SwitchoverCheckpoint(new AgentPort(city), threads));
+                poller,
+                cloning,
+                // The simulated instances report no copies.
+                new ClusterRewinds(
+                        clusters, instances, poller, cloning, agents, new GuardReports(null), new LostLists(null)),
+                new SwitchoverCheckpoint(agents, threads));
     }
 
     private static ClusterOperator operator(SimCity city) {

@@ -7,8 +7,13 @@ import java.util.List;
  * What a history's policy says about discards, and which copies its cities can make.
  *
  * @param guards whether members keep their WAL and their data before a rewind
+ * @param agentsRewind false for agents of CloudNativePG that are too old for that
  */
-record Discarding(Mode mode, boolean guards, Volumes volumes) {
+record Discarding(Mode mode, boolean guards, Volumes volumes, boolean agentsRewind) {
+    private Discarding(Mode mode, boolean guards, Volumes volumes) {
+        this(mode, guards, volumes, true);
+    }
+
     enum Volumes {
         RETAINED,
         WITH_SNAPSHOTS,
@@ -27,8 +32,7 @@ record Discarding(Mode mode, boolean guards, Volumes volumes) {
     static Discarding of(long seed) {
         Discarding chosen = ALL.get(Math.floorMod(seed >> 7, ALL.size()));
         // In every other round, snapshots must take the place of the guards.
-        return chosen.volumes() == Volumes.WITH_SNAPSHOTS && Math.floorDiv(seed >> 7, ALL.size()) % 2 != 0
-                ? new Discarding(chosen.mode(), false, chosen.volumes())
-                : chosen;
+        boolean snapshots = chosen.volumes() == Volumes.WITH_SNAPSHOTS && Math.floorDiv(seed >> 7, ALL.size()) % 2 != 0;
+        return new Discarding(chosen.mode(), chosen.guards() && !snapshots, chosen.volumes(), seed % 7 != 0);
     }
 }

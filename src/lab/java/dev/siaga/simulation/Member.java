@@ -192,6 +192,7 @@ final class Member {
         database.mixed = false;
         database.sent = null;
         database.primaryData = false;
+        agent.ifPresent(sidecar -> sidecar.rewind.finish());
         kill();
     }
 

@@ -135,7 +135,7 @@ final class Replication {
             return;
         }
         if (estate.cloudNativePg()) {
-            standby.fetched = sender.log.timeline(); // nobody rewinds a standby
+            standby.fetched = sender.log.timeline(); // only Siaga has a standby rewound
         } else if (standby.source instanceof Source.Local || sender.state == State.PRIMARY) {
             rewind(standby, sender); // against another city, Patroni asks for one that accepts writes
         }

@@ -41,8 +41,11 @@ final class SimAgent {
     /** The marker of the last disconnect that PostgreSQL has loaded. */
     Optional<String> marker = Optional.empty();
 
+    final SimRewind rewind;
+
     SimAgent(Member member) {
         this.member = member;
+        this.rewind = new SimRewind(member);
         this.retryTimeout = member.estate.scenario.timing().lock().retryTimeout();
     }
 
@@ -234,7 +237,7 @@ final class SimAgent {
             sleeping.give(true);
         }
         Postgres database = member.database;
-        State state = state(database);
+        State state = rewind.pending() && database.state == Postgres.State.DOWN ? State.STARTING : state(database);
         if (state == State.RUNNING) {
             lastAnswer = Optional.of(answer(database));
         }
@@ -248,7 +251,9 @@ final class SimAgent {
                 member.city.fence.shown && member.city.fence.withoutLauncher && database.state != Postgres.State.DOWN,
                 retryTimeout,
                 clock(),
-                lastAnswer);
+                lastAnswer,
+                Optional.of(rewind.status())
+                        .filter(_ -> member.estate.scenario.discarding().agentsRewind()));
     }
 
     FenceStatus fence() {

@@ -127,9 +127,12 @@ final class SimInstance implements Supervisor {
     }
 
     private void start(View view, boolean target) {
+        configure(view, target);
+        if (!member.agent.orElseThrow().rewind.letsStart()) {
+            return;
+        }
         started = true;
         stopped = false;
-        configure(view, target);
         database.start(database.primaryData);
     }
 

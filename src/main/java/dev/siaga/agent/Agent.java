@@ -37,6 +37,9 @@ public final class Agent {
 
     private static final Duration HURRY_BEFORE = Duration.ofSeconds(2);
     private static final String SET_SLOTS = "POST /slot-settings/";
+    private static final String REWIND = "POST /rewind/";
+    private static final String ALLOW_REWIND = "POST /allow-rewind/";
+    private static final String LOST = "GET /lost/";
     private static final int BACKLOG = 1024;
     private static final int USAGE = 2;
 
@@ -49,9 +52,10 @@ public final class Agent {
     private final LocalSlots slots;
     private final Inspection inspection;
 
-    /** Patroni reports the state of its PostgreSQL itself, so these two are only for CloudNativePG. */
+    /** Patroni reports the state of its PostgreSQL and rewinds it itself, so these three are only for CloudNativePG. */
     private final Optional<ShutdownWatch> shutdown;
 
+    private final Optional<LocalRewind> rewind;
     private final Optional<StatusReport> report;
 
     private final ChangeLog verdicts = new ChangeLog();
@@ -71,18 +75,21 @@ public final class Agent {
                 throw new IllegalArgumentException(
                         "the agent can't see PostgreSQL's processes: set shareProcessNamespace in the Pod");
             }
-            launcher.install();
+            launcher.installForCloudNativePg();
             shutdown = Optional.of(new ShutdownWatch(engine.data(), processes));
             postgres = new LocalDatabase(engine.socket());
             slots = new LocalSlots(engine.socket());
             inspection = new Inspection(engine.socket(), AgentContainer.LAUNCHER_PATH);
-            report = Optional.of(new StatusReport(engine, processes, launcher, deadline, postgres));
+            rewind = Optional.of(
+                    new LocalRewind(engine.data(), engine.socket(), launcher, AgentContainer.LAUNCHER_PATH));
+            report = Optional.of(new StatusReport(engine, processes, launcher, deadline, postgres, rewind.get()));
         } else {
             launcher.installForPatroni();
             postgres = new LocalDatabase(launcher.socket());
             slots = new LocalSlots(launcher.socket());
             inspection = new Inspection(launcher.socket(), AgentContainer.LAUNCHER_PATH);
             shutdown = Optional.empty();
+            rewind = Optional.empty();
             report = Optional.empty();
         }
     }
@@ -196,6 +203,15 @@ public final class Agent {
                 case "POST /drop-stale-slots" -> slots.dropInherited(false);
                 case String line
                 when line.startsWith(SET_SLOTS) -> slots.set(SlotSettings.parse(line.substring(SET_SLOTS.length())));
+                case String line
+                when line.startsWith(REWIND) && rewind.isPresent() ->
+                    rewind.get().begin(Long.parseLong(line.substring(REWIND.length())), postgres);
+                case String line
+                when line.startsWith(ALLOW_REWIND) && rewind.isPresent() ->
+                    rewind.get().allow(line.substring(ALLOW_REWIND.length()));
+                case String line
+                when line.startsWith(LOST) && rewind.isPresent() ->
+                    answer.set("list", rewind.get().list(line.substring(LOST.length())));
                 default -> {
                     return new Reply(HttpURLConnection.HTTP_NOT_FOUND, "{}");
                 }

@@ -53,14 +53,23 @@ final class Launcher {
         install("check-member.sh", script("check-member.sh"));
     }
 
-    /** Patroni also gets the guard scripts, and a stand-in that has it run all of them. */
+    /** Patroni also gets a stand-in that has it run the launcher and the guard scripts. */
     void installForPatroni() throws IOException {
+        installWithGuards();
+        install("socket-relay.py", script("socket-relay.py"));
+        install("patroni", script("patroni.sh"));
+    }
+
+    void installForCloudNativePg() throws IOException {
+        installWithGuards();
+        install("rewind.sh", script("rewind.sh"));
+    }
+
+    private void installWithGuards() throws IOException {
         install();
         for (Map.Entry<String, String> guard : GuardScripts.files().entrySet()) {
             install(guard.getKey(), guard.getValue());
         }
-        install("socket-relay.py", script("socket-relay.py"));
-        install("patroni", script("patroni.sh"));
     }
 
     /** By a rename, because bash reads a script while it runs it. */

@@ -15,6 +15,7 @@ final class StatusReport {
     private final Launcher launcher;
     private final Deadline deadline;
     private final LocalDatabase postgres;
+    private final LocalRewind rewind;
     private volatile Optional<ObjectNode> lastAnswer = Optional.empty();
 
     StatusReport(
@@ -22,12 +23,14 @@ final class StatusReport {
             PodProcesses processes,
             Launcher launcher,
             Deadline deadline,
-            LocalDatabase postgres) {
+            LocalDatabase postgres,
+            LocalRewind rewind) {
         this.settings = settings;
         this.processes = processes;
         this.launcher = launcher;
         this.deadline = deadline;
         this.postgres = postgres;
+        this.rewind = rewind;
     }
 
     /** The deadline is read first, and the files last: then no promotion slips between what is reported. */
@@ -41,6 +44,7 @@ final class StatusReport {
         Optional<ObjectNode> last = answer.or(() -> lastAnswer).filter(_ -> state != State.NO_DATA);
         lastAnswer = last;
         last.ifPresent(database -> status.set("database", database));
+        status.set("rewind", rewind.report(processes, System.nanoTime()));
         putRole(status);
         return status.put("state", state.name()).put("clockMillis", System.currentTimeMillis());
     }
@@ -50,8 +54,10 @@ final class StatusReport {
         Optional<Launcher.Watched> watched =
                 launcher.watched().filter(run -> pid.equals(Optional.of(run.postmaster())));
         boolean promoteFile = Files.exists(settings.data().resolve("promote"));
+        // pg_rewind removes standby.signal for a while. The launcher puts it back before PostgreSQL starts.
         boolean standby = watched.filter(Launcher.Watched::primary).isEmpty()
-                && Files.exists(settings.data().resolve("standby.signal"));
+                && (pid.isEmpty() && rewind.pending()
+                        || Files.exists(settings.data().resolve("standby.signal")));
         // PostgreSQL removes the promote file before the promotion is over.
         boolean toldToPromote = watched.filter(Launcher.Watched::toldToPromote).isPresent();
         // A postmaster that has ended meanwhile needs no watcher.
@@ -87,7 +93,7 @@ final class StatusReport {
                     case "stopping" -> State.STOPPING;
                     default -> State.STARTING;
                 })
-                .orElse(State.STOPPED);
+                .orElseGet(() -> rewind.pending() ? State.STARTING : State.STOPPED);
     }
 
     private Optional<ObjectNode> ask() throws InterruptedException {

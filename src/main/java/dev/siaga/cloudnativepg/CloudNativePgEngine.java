@@ -10,6 +10,7 @@ import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Check;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.rules.failover.model.TimelineHistory;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -33,6 +34,7 @@ public class CloudNativePgEngine implements Engine {
     private final Instances instances;
     private final ClusterPoller poller;
     private final ClusterCloning cloning;
+    private final ClusterRewinds rewinds;
     private final ClusterOrders orders;
     private final List<Check> checks;
     private final EstateTimer archive = new EstateTimer();
@@ -42,16 +44,19 @@ public class CloudNativePgEngine implements Engine {
             Instances instances,
             ClusterPoller poller,
             ClusterCloning cloning,
+            ClusterRewinds rewinds,
             SwitchoverCheckpoint checkpoint) {
         this.clusters = clusters;
         this.instances = instances;
         this.poller = poller;
         this.cloning = cloning;
+        this.rewinds = rewinds;
         var check = new ChangeCheck(clusters);
-        this.orders = new ClusterOrders(clusters, instances, poller, cloning, check, checkpoint);
+        this.orders = new ClusterOrders(clusters, instances, poller, cloning, rewinds, check, checkpoint);
         this.checks = List.of(
                 new Check("asking whether the Cluster can be changed", check::due, check::attempt),
-                new Check("reading where the Cluster archives", archive::isDue, this::readArchive));
+                new Check("reading where the Cluster archives", archive::isDue, this::readArchive),
+                new Check("fetching the lost transactions", rewinds::publishingDue, rewinds::publishLists));
     }
 
     private void readArchive(EstateState estate) {
@@ -105,16 +110,26 @@ public class CloudNativePgEngine implements Engine {
 
     @Override
     public Storage.Inspection inspect(EstateState estate, Discard discard, boolean copy) {
-        return cloning.inspect(estate, discard, copy);
+        return switch (discard.kind()) {
+            case REWIND -> rewinds.inspect(estate, discard);
+            case REWIND_WITHOUT_COPY -> rewinds.inspectWithoutCopy(estate, discard, copy);
+            case DELETE_CLAIMS, REINITIALIZE -> cloning.inspect(estate, discard, copy);
+        };
+    }
+
+    @Override
+    public Optional<String> beginRewinds(EstateState estate, List<Member.Running> members) {
+        return rewinds.begin(estate, members);
     }
 
     @Override
     public void readCopies(EstateState estate) {
-        // Nothing is rewound, so the instances keep no copies of WAL.
+        rewinds.readCopies(estate);
     }
 
     @Override
     public void expireCopies(EstateState estate) {
+        rewinds.expireLists(estate);
         cloning.expireCopies(estate);
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.adapter.cloudnativepg.WalArchive;
+import dev.siaga.engine.RewindCopies;
 import dev.siaga.engine.VolumeCopies;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Has instances cloned again on new volumes. CloudNativePG replaces a deleted replica by itself. It doesn't clone a
@@ -64,9 +66,26 @@ public class ClusterCloning {
                         : List.of(),
                 cluster.filter(_ -> discard.kind() == Discard.Kind.DELETE_CLAIMS)
                         .flatMap(found -> obstacles.of(city, found)),
-                VolumeCopies.all(going.stream()
-                        .map(claim -> volumes.of(estate, instance(claim), claim, make && discard.needsCopy()))
-                        .toList()));
+                discard.kind() == Discard.Kind.REWIND_WITHOUT_COPY
+                        ? beforeRewind(estate, discard, going, make)
+                        : copy(
+                                going,
+                                claim -> volumes.of(estate, instance(claim), claim, make && discard.needsCopy())));
+    }
+
+    private Storage.Copy beforeRewind(
+            EstateState estate, Discard discard, List<PersistentVolumeClaim> claims, boolean make) {
+        Storage.Copy byGuard = RewindCopies.backedUp(estate, discard);
+        return RewindCopies.orSnapshots(
+                byGuard,
+                () -> claims.isEmpty()
+                        ? byGuard
+                        : copy(claims, claim -> volumes.snapshot(estate, instance(claim), claim, discard.id(), make)));
+    }
+
+    private static Storage.Copy copy(
+            List<PersistentVolumeClaim> claims, Function<PersistentVolumeClaim, Storage.Copy> ofOne) {
+        return VolumeCopies.all(claims.stream().map(ofOne).toList());
     }
 
     public void expireCopies(EstateState estate) {

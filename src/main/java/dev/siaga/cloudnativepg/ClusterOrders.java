@@ -31,6 +31,7 @@ record ClusterOrders(
         Instances instances,
         ClusterPoller poller,
         ClusterCloning cloning,
+        ClusterRewinds rewinds,
         ChangeCheck check,
         SwitchoverCheckpoint checkpoint) {
     /** An instance manager applies a change within a moment. Writes wait for that, so the next decision isn't waited for. */
@@ -91,8 +92,8 @@ record ClusterOrders(
             case Order.StopPrimary _ -> Optional.empty(); // the agent asks every second
             case Order.ConfirmSyncStandbyNames _ -> Optional.empty(); // each poll does that
             case Order.Checkpoint _ -> checkpoint.advance(estate, instances.pods(city));
-            case Order.CloseWrites _, Order.OpenWrites _, Order.AllowRewind _ ->
-                Optional.of("CloudNativePG can't do that");
+            case Order.AllowRewind(String id) -> rewinds.allow(estate, id);
+            case Order.CloseWrites _, Order.OpenWrites _ -> Optional.of("CloudNativePG can't do that");
         };
     }
 

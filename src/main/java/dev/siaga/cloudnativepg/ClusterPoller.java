@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -47,6 +48,8 @@ public class ClusterPoller {
     private final CityNodes nodes;
     private final ExecutorService threads;
     private final PerEstate<AtomicBoolean> promoting = new PerEstate<>(_ -> new AtomicBoolean());
+    private final PerEstate<AtomicReference<List<InstanceReport>>> lastReports =
+            new PerEstate<>(_ -> new AtomicReference<>(List.of()));
 
     @Inject
     ClusterPoller(Clusters clusters, Instances instances, CityNodes nodes, Scheduler scheduler) {
@@ -74,6 +77,7 @@ public class ClusterPoller {
             return;
         }
 
+        lastReports.of(estate).set(reports);
         Duration skew = reports.stream().map(InstanceReport::skew).reduce(Duration.ZERO, Longer::of);
         Optional<Observation.Settings> settings = cluster.map(known -> settings(estate, known, reports, skew));
         Optional<InstanceReport> primary =
@@ -127,6 +131,10 @@ public class ClusterPoller {
     /** Whether the last poll found reconciliation still switched off for a promotion. */
     boolean promoting(EstateState estate) {
         return promoting.of(estate).get();
+    }
+
+    List<InstanceReport> lastReports(EstateState estate) {
+        return lastReports.of(estate).get();
     }
 
     static boolean usesNames(ClusterState cluster, DatabaseStatus database) {

@@ -2,6 +2,7 @@ package dev.siaga.cloudnativepg;
 
 import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.agent.DatabaseStatus;
+import dev.siaga.adapter.agent.RewindStatus;
 import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.city.Containers;
 import dev.siaga.estate.EstateView;
@@ -40,13 +41,16 @@ record InstanceReport(Member member, Optional<AgentStatus> status, Duration skew
     static Member member(EstateView estate, Optional<ClusterState> cluster, Pod pod, AgentStatus status) {
         String name = pod.getMetadata().getName();
         Member.Role role = role(estate, cluster, pod, status);
+        Optional<String> failure = status.rewind().flatMap(RewindStatus::failure);
         boolean diverged = status.standby()
-                && (status.database().filter(DatabaseStatus::diverged).isPresent()
+                && (failure.isPresent()
+                        || status.database().filter(DatabaseStatus::diverged).isPresent()
                         || cluster.filter(known -> known.diverged().contains(name))
                                         .isPresent()
                                 && status.state() == AgentStatus.State.STOPPED);
         if (diverged && role != Member.Role.PROMOTING) {
-            return new Member.Stopped(name, Member.State.DIVERGED, "diverged", Optional.of(role), false);
+            return new Member.Stopped(
+                    name, Member.State.DIVERGED, failure.orElse("diverged"), Optional.of(role), false);
         }
         return status.running()
                 .<Member>map(database -> new Member.Running(

@@ -5,6 +5,7 @@ import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Divergence;
+import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.watch.comparison.MemberFacts;
@@ -52,6 +53,14 @@ public interface Engine {
 
     /** What a discard would destroy, and whether a copy outlives it. With {@code copy}, the copies are made now. */
     Storage.Inspection inspect(EstateState estate, Discard discard, boolean copy);
+
+    /**
+     * Comes just before the city follows a primary that lacks a part of these members' WAL. Returns what blocked it. An
+     * engine that rewinds by itself has nothing to do.
+     */
+    default Optional<String> beginRewinds(EstateState estate, List<Member.Running> members) {
+        return Optional.empty();
+    }
 
     /** Stores in the estate which copies of WAL the members keep, and which rewinds wait for an approval. */
     void readCopies(EstateState estate);

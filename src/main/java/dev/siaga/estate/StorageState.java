@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What this replica knows of the own city's volumes and guards, and the copies that were kept there. */
 public final class StorageState {
@@ -46,8 +47,14 @@ public final class StorageState {
         return known;
     }
 
+    /** The refusal of a rewind outlasts the inspection of the clone that replaces it. */
     public synchronized void inspected(Discard.Kind kind, Storage.Inspection found) {
-        known = new Storage(Map.of(kind, found), known.waiting());
+        Map<Discard.Kind, Storage.Inspection> next = new HashMap<>();
+        Stream.of(Discard.Kind.REWIND, Discard.Kind.REWIND_WITHOUT_COPY)
+                .filter(known::refuses)
+                .forEach(rewind -> next.put(rewind, known.inspections().get(rewind)));
+        next.put(kind, found);
+        known = new Storage(next, known.waiting());
     }
 
     public synchronized void forgetInspection() {

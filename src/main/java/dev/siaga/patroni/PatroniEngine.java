@@ -4,6 +4,7 @@ import dev.siaga.adapter.patroni.PatroniAccess;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.wire.Validity;
 import dev.siaga.engine.Engine;
+import dev.siaga.engine.GuardReports;
 import dev.siaga.engine.Order;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Patroni, whether it is installed by hand or by a PostgreSQL operator. */
@@ -59,7 +61,7 @@ public class PatroniEngine implements Engine {
         this.poller = poller;
         this.inspector = inspector;
         this.orders = orders;
-        this.guards = new GuardReports(members, moves);
+        this.guards = new GuardReports(moves);
         this.checks = List.of(
                 new Check("asking whether Patroni takes changes", access::due, access::attempt),
                 orders.pausingRewinds(),
@@ -115,7 +117,12 @@ public class PatroniEngine implements Engine {
 
     @Override
     public void readCopies(EstateState estate) {
-        guards.read(estate);
+        Map<String, Map<String, String>> reports = new TreeMap<>();
+        members.pods(estate.local())
+                .orElse(List.of())
+                .forEach(pod -> reports.put(
+                        pod.getMetadata().getName(), pod.getMetadata().getAnnotations()));
+        guards.read(estate, reports);
     }
 
     @Override

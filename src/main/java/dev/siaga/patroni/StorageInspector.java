@@ -4,18 +4,17 @@ import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.Retention;
+import dev.siaga.engine.RewindCopies;
 import dev.siaga.engine.VolumeCopies;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Storage.Copy;
 import dev.siaga.rules.failover.model.Storage.Inspection;
-import dev.siaga.rules.failover.model.Storage.WaitingRewind;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Singleton;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,7 +44,7 @@ public class StorageInspector {
         return switch (discard.kind()) {
             case REWIND -> Inspection.of(orSnapshots(estate, discard, named, guarded(city, named), make));
             case REWIND_WITHOUT_COPY ->
-                Inspection.of(orSnapshots(estate, discard, named, backedUp(estate, discard), make));
+                Inspection.of(orSnapshots(estate, discard, named, RewindCopies.backedUp(estate, discard), make));
             case DELETE_CLAIMS -> {
                 DataClaims.Found found = claims.of(city, all, discard.olderThan());
                 yield new Inspection(
@@ -96,45 +95,19 @@ public class StorageInspector {
                                 .formatted(String.join(", ", unguarded)));
     }
 
-    /** Kept WAL yields rows when it is replayed on an earlier backup, with the archive in between. */
-    private static Copy backedUp(EstateState estate, Discard discard) {
-        Optional<WaitingRewind> waiting = estate.health().storage().known().waiting().stream()
-                .filter(rewind -> discard.members().contains(rewind.member()))
-                .findFirst();
-        Optional<Instant> firstCommit = waiting.flatMap(WaitingRewind::firstCommit);
-        if (firstCommit.isEmpty()) {
-            return new Copy.Impossible(
-                    waiting.map(WaitingRewind::why).orElse("the guard script hasn't said what it has kept"));
-        }
-        return estate.health()
-                        .storage()
-                        .recoveryWindow()
-                        .filter(window -> window.covers(firstCommit.get()))
-                        .isPresent()
-                ? Copy.ASSURED
-                : new Copy.Impossible(
-                        "%s. The CityCluster's spec.backups doesn't show a full backup and a WAL archive that were fresh at %s"
-                                .formatted(
-                                        waiting.get().why(), firstCommit.get().truncatedTo(ChronoUnit.SECONDS)));
-    }
-
-    /** A rewind overwrites the volume, so it doesn't help if that is retained. */
     private Copy orSnapshots(EstateState estate, Discard discard, List<Pod> pods, Copy byGuard, boolean make) {
-        if (!(byGuard instanceof Copy.Impossible(String why))) {
-            return byGuard;
-        }
-        DataClaims.Found found = claims.of(estate.local(), pods, Instant.MAX);
-        if (found.members().size() < discard.members().size()
-                || found.members().stream().anyMatch(member -> member.claims().isEmpty())) {
-            return byGuard;
-        }
-        Copy snapshots = VolumeCopies.all(found.members().stream()
-                .flatMap(member -> member.claims().stream()
-                        .map(claim -> volumes.snapshot(estate, member.name(), claim, discard.id(), make)))
-                .toList());
-        return snapshots instanceof Copy.Impossible(String failure)
-                ? new Copy.Impossible("%s. The volume can't be copied either: %s".formatted(why, failure))
-                : snapshots;
+        return RewindCopies.orSnapshots(byGuard, () -> {
+            DataClaims.Found found = claims.of(estate.local(), pods, Instant.MAX);
+            if (found.members().size() < discard.members().size()
+                    || found.members().stream()
+                            .anyMatch(member -> member.claims().isEmpty())) {
+                return byGuard;
+            }
+            return VolumeCopies.all(found.members().stream()
+                    .flatMap(member -> member.claims().stream()
+                            .map(claim -> volumes.snapshot(estate, member.name(), claim, discard.id(), make)))
+                    .toList());
+        });
     }
 
     private List<String> spared(LocalCity city, List<Pod> pods) {

@@ -10,6 +10,7 @@ import dev.siaga.estate.QuorumReading;
 import dev.siaga.pooler.SwitchoverPause;
 import dev.siaga.primacy.Outcome.Blocked;
 import dev.siaga.quorum.Moves;
+import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
@@ -207,7 +208,13 @@ class DecisionExecutor {
                 .then(() ->
                         estate.permit() instanceof Permit.Recloning begun ? deleteBeforeFollowing(estate, begun) : DONE)
                 .then(() -> takeBack(estate, basis))
+                .then(() -> beginRewinds(estate))
                 .then(() -> standBehind(estate, f.upstream(), f.slot()));
+    }
+
+    private Outcome beginRewinds(EstateState estate) {
+        var members = Discard.toRewindOnOrder(estate.snapshot(estate.clock().now()));
+        return members.isEmpty() ? DONE : Outcome.of(engines.of(estate).beginRewinds(estate, members));
     }
 
     /** A member that followed the new primary would overwrite the WAL on a volume that is to be retained. */

@@ -9,6 +9,7 @@ import dev.siaga.rules.failover.model.DiscardPolicy;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.FailoverDecision.AwaitDiscard;
 import dev.siaga.rules.failover.model.Quorum;
+import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.standby.DiscardGate;
 import jakarta.inject.Singleton;
@@ -41,7 +42,9 @@ class GatedExecutor {
         if (decision.settled()
                 || estate.estate().paused()
                 || decision instanceof AwaitDiscard
-                || decision instanceof FailoverDecision.AllowRewind) {
+                || decision instanceof FailoverDecision.AllowRewind
+                // Otherwise the old instance's report would have its successor cloned too.
+                || decision.reason() == Reason.DIVERGED) {
             engines.of(estate).readCopies(estate);
         }
         if (decision.settled()) {

@@ -7,11 +7,14 @@ import dev.siaga.lab.LabMain;
 import dev.siaga.lab.Layout;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
+import dev.siaga.lab.maker.CloudNativePg;
 import dev.siaga.lab.maker.Maker;
 import dev.siaga.operator.DurationText;
 import dev.siaga.rules.words.Longer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -79,8 +82,10 @@ public final class DemoMain {
                 .filter(word -> !Set.of(KEEP, STANDARD, "fast", "2", "3").contains(word))
                 .findFirst()
                 .map(Maker::named)
+                .map(named -> named instanceof CloudNativePg ? CloudNativePg.withArchive() : named)
                 .orElse(Maker.MANIFESTS);
-        try (var running = RunningEstate.startWithProbesFirst(Path.of(args[0]), layout(words), maker, progress)) {
+        var layout = showsRewind(maker) ? layout(words).withRoomForCopies() : layout(words);
+        try (var running = RunningEstate.startWithProbesFirst(Path.of(args[0]), layout, maker, progress)) {
             Verdict verdict;
             try (var _ = new Narrator(running, progress)) {
                 verdict = new DemoMain(running, progress).powerCut(!words.contains(STANDARD));
@@ -119,8 +124,9 @@ public final class DemoMain {
         var old = running.estate().awaitPrimary();
         memory = Footprint.mebibytes();
         var oldData = Divergence.dataFolder(running, old);
+        var made = made(oldData);
         progress.say("POWER CUT: every process of " + lost + " dies now, under load");
-        var fault = Blow.by(() -> running.lab().powerCut(lost.name()));
+        var fault = Blow.by(this::cutPower);
 
         var recovered = recovery(fault.begun());
         progress.say("writes are accepted again, %.1f s after the power cut".formatted(seconds(recovered.getFirst())));
@@ -131,11 +137,37 @@ public final class DemoMain {
         running.policies().restore(standard);
         progress.say("POWER RETURNS in " + lost + ": it must follow " + primary.city() + " now");
         var returned = Instant.now();
+        running.lab().healAll();
         running.lab().restore(lost.name());
         running.policies().restore(Map.of(lost, standard.get(primary.city())));
         var settled = running.settle();
         progress.say(lost + " is back: " + running.estate().roles());
-        return judge(fault, recovered, diverged, settled, Duration.between(returned, Instant.now()));
+        var took = Duration.between(returned, Instant.now());
+        var data = Divergence.dataFolder(running, old);
+        var how = !made(data).equals(made) ? "clone" : Divergence.rewound(data) ? "rewind" : "follow";
+        return judge(fault, recovered, diverged, settled, new Rejoin(how, took));
+    }
+
+    private record Rejoin(String how, Duration took) {}
+
+    /** Only a clone writes this file again. */
+    private static FileTime made(Path data) throws IOException {
+        return Files.getLastModifiedTime(data.resolve("PG_VERSION"));
+    }
+
+    /** The lab's links are so fast that a plain power cut seldom leaves anything to rewind. */
+    private void cutPower() {
+        if (showsRewind(running.estate().maker())) {
+            progress.say("its links fail a second earlier, so it has commits that no other city has");
+            running.lab().cutOff(lost.name());
+            RunningEstate.last(Duration.ofSeconds(1));
+        }
+        running.lab().powerCut(lost.name());
+    }
+
+    /** Patroni rewinds by itself. With CloudNativePG that is Siaga's work. */
+    private static boolean showsRewind(Maker maker) {
+        return maker instanceof CloudNativePg;
     }
 
     /** When each client was first told a commit again, soonest first. */
@@ -167,7 +199,7 @@ public final class DemoMain {
         return most;
     }
 
-    private Verdict judge(Blow fault, List<Duration> recovered, long diverged, City primary, Duration rejoin)
+    private Verdict judge(Blow fault, List<Duration> recovered, long diverged, City primary, Rejoin rejoin)
             throws Exception {
         var unplanned = unplannedOutage(fault.begun());
         var ledger = Ledger.close(running);
@@ -226,9 +258,15 @@ public final class DemoMain {
                                 : told.agreesOrIsUnknown(diverged, ledger.lost().size()))
                 .expect("two cities accepting writes at once, ms", "dual_writer_ms", dual, "never", dual == 0)
                 .expect(
+                        "how the old primary returned",
+                        "rejoin",
+                        rejoin.how(),
+                        showsRewind(maker) ? "rewind" : "in any way",
+                        !showsRewind(maker) || rejoin.how().equals("rewind"))
+                .expect(
                         "return of power to streaming standby, s",
                         "rejoin_s",
-                        seconds(rejoin),
+                        seconds(rejoin.took()),
                         "it streams",
                         running.estate().isStreaming(primary))
                 .expect(
@@ -238,6 +276,15 @@ public final class DemoMain {
                         "at most " + MEMORY_MEBIBYTES,
                         memory <= MEMORY_MEBIBYTES)
                 .expect("primary", "primary", primary, "not " + lost, !primary.equals(lost));
+        if (showsRewind(maker)) {
+            var listed = ListedLoss.of(running.lab(), lost);
+            verdict.expect(
+                    "transactions that kubectl siaga lost lists",
+                    "listed",
+                    listed.orders(),
+                    "those of the lost rows",
+                    listed.agrees(ledger.lost().size()));
+        }
         running.lab()
                 .everyCity()
                 .forEach(city ->

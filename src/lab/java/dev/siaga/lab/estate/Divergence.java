@@ -51,6 +51,12 @@ final class Divergence {
         return Math.max(0, end - fork(timeline, newPrimary));
     }
 
+    /** Whether these data were rewound, and not cloned, when they last began a recovery from a backup's label. */
+    static boolean rewound(Path data) throws IOException {
+        Path label = data.resolve("backup_label.old");
+        return Files.exists(label) && Files.readString(label).contains("BACKUP METHOD: pg_rewind");
+    }
+
     /** With Percona's operator it is a link to a folder beside the data, by its path in the container. */
     private static Path wal(Path data) throws IOException {
         Path wal = data.resolve("pg_wal");

@@ -89,6 +89,20 @@ public class AgentClient {
         send(pod, AgentApi::post, "/drop-stale-slots", TIMEOUT);
     }
 
+    /** Has a standby of CloudNativePG that is still on this timeline stopped, and rewound once its city follows. */
+    public void rewind(Pod pod, long timeline) throws IOException {
+        send(pod, AgentApi::post, "/rewind/" + timeline, TIMEOUT);
+    }
+
+    /** Lets a rewind that waits go on without its copy. */
+    public void allowRewind(Pod pod, String id) throws IOException {
+        send(pod, AgentApi::post, "/allow-rewind/" + id, TIMEOUT);
+    }
+
+    public LostList lostList(Pod pod, String name) throws IOException {
+        return ask(pod, "/lost/" + name, LostList::parse);
+    }
+
     /** It takes seconds, because the member tries a replication login, and each of its databases is read. */
     public MemberFacts inspect(Pod pod) throws IOException {
         return ask(

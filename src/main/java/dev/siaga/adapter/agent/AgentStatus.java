@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param permitted whether the agent lets the instance be primary now
  * @param unguarded whether PostgreSQL runs without the launcher's watcher, so that no deadline would stop it
  * @param database the last answer of PostgreSQL. It is current only in the state {@link State#RUNNING}
+ * @param rewind empty if the agent can't rewind
  */
 public record AgentStatus(
         FenceStatus fence,
@@ -26,7 +27,8 @@ public record AgentStatus(
         boolean unguarded,
         Duration retryTimeout,
         Instant clock,
-        Optional<DatabaseStatus> database) {
+        Optional<DatabaseStatus> database,
+        Optional<RewindStatus> rewind) {
     public static final int PORT = 8018;
     public static final String CONTAINER = "siaga-agent";
 
@@ -69,7 +71,8 @@ public record AgentStatus(
                 answer.flag("unguarded"),
                 Duration.ofMillis(required(answer, "retryTimeoutMillis")),
                 Instant.ofEpochMilli(required(answer, "clockMillis")),
-                answer.object("database").map(DatabaseStatus::parse));
+                answer.object("database").map(DatabaseStatus::parse),
+                answer.object("rewind").map(RewindStatus::parse));
     }
 
     static long required(Fields answer, String name) {

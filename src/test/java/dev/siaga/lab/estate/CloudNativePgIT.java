@@ -2,7 +2,6 @@ package dev.siaga.lab.estate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.lab.City;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three cities with the real CloudNativePG operator. Siaga's agent is the fence, and nothing is rewound. */
+/** Three cities with the real CloudNativePG operator. Siaga's agent is the fence. */
 @Tag("slow")
 class CloudNativePgIT extends FaultScenario {
 
@@ -26,7 +25,7 @@ class CloudNativePgIT extends FaultScenario {
         return Maker.named("cloudnativepg");
     }
 
-    /** An old primary with a fork is cloned again, one instance after the other. */
+    /** An old primary with a fork is rewound, one instance after the other. */
     @Override
     Duration toHeal() {
         return PATIENCE.multipliedBy(2);
@@ -68,7 +67,7 @@ class CloudNativePgIT extends FaultScenario {
     @Test
     @Order(3)
     @Fault("cloudnativepg-partition-operator-dead")
-    void a_partitioned_primary_stops_without_siaga_and_is_cloned_again() {
+    void a_partitioned_primary_stops_without_siaga_and_is_rewound() {
         var before = volumes(old());
         faultBegins();
         lab().operator(old().name()).kill();
@@ -77,12 +76,7 @@ class CloudNativePgIT extends FaultScenario {
         var primary = takenOver("cloudnativepg-partition-operator-dead");
 
         assertEquals(primary, running().settle());
-        assertNotEquals(before, volumes(old()), "its own writer went on for some seconds, so its WAL has forked");
-        assertTrue(
-                before.stream()
-                        .anyMatch(name ->
-                                client(old()).persistentVolumes().withName(name).get() != null),
-                "the volume with the lost rows is kept");
+        assertEquals(before, volumes(old()));
     }
 
     @Test

@@ -22,7 +22,7 @@ public record Discard(Kind kind, String id, List<String> members, Instant olderT
     }
 
     public enum Kind {
-        /** Patroni rewinds the members as soon as their city follows the new primary. */
+        /** The members are rewound as soon as their city follows the new primary. */
         REWIND("rewind"),
         /** A member's guard has found that it can't copy the WAL, or the data that its rows are read from. */
         REWIND_WITHOUT_COPY("rewind"),
@@ -62,9 +62,11 @@ public record Discard(Kind kind, String id, List<String> members, Instant olderT
         Reason cause = decision.reason();
         return switch (decision) {
             case Follow _ ->
-                Optional.of(names(beyondFork(s, last)))
-                        .filter(members ->
-                                !members.isEmpty() && s.estate().engine().rewinds())
+                Optional.of(names(
+                                s.estate().engine().rewinds()
+                                        ? beyondFork(s, last)
+                                        : toRewindOnOrder(s).stream().map(Member.class::cast)))
+                        .filter(members -> !members.isEmpty())
                         .map(members -> of(s, last, Kind.REWIND, members, cause, ""));
             case AllowRewind rewind
             when cause == Reason.REWIND_PAUSED ->
@@ -126,6 +128,27 @@ public record Discard(Kind kind, String id, List<String> members, Instant olderT
                         .filter(member -> member instanceof Member.Running running
                                 ? running.position().compareTo(at) > 0
                                 : unseenCount && !(member instanceof Member.Empty)));
+    }
+
+    /**
+     * The members that Siaga has rewound, where the engine doesn't do that by itself: those that have certainly replayed
+     * WAL which the primary lacks. Any other member that turns out to have such WAL is cloned.
+     */
+    public static List<Member.Running> toRewindOnOrder(Snapshot s) {
+        if (s.estate().engine().rewinds()
+                || s.permit().lastKnown() instanceof Permit.Recloning
+                || !(s.quorum() instanceof Quorum.Reachable q)) {
+            return List.of();
+        }
+        List<TimelineHistory.Branch> branches =
+                q.epoch().map(last -> last.timelines().branches()).orElse(List.of());
+        return s.observation().members().stream()
+                .flatMap(member -> member instanceof Member.Running running ? Stream.of(running) : Stream.empty())
+                .filter(member -> member.timeline() > 0
+                        && branches.stream()
+                                .anyMatch(branch -> branch.timeline() > member.timeline()
+                                        && member.replayed().compareTo(branch.begunAt()) > 0))
+                .toList();
     }
 
     private static Stream<Member> withPods(Snapshot s) {

@@ -25,7 +25,7 @@ public interface EngineTraits {
     /** What to tell a user who has switched the engine's own synchronous replication on, with the remedy. */
     String ownSyncReplication();
 
-    /** Whether it rewinds a city that has WAL which the new primary lacks. If not, such a city is cloned. */
+    /** Whether it rewinds by itself a city that has WAL which the new primary lacks. If not, Siaga orders that. */
     boolean rewinds();
 
     /** Whether a primary that the fence has stopped starts again in recovery by itself. */

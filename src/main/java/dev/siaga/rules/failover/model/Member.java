@@ -265,7 +265,7 @@ public sealed interface Member {
         UNRESPONSIVE,
         /** It is a primary that answers, but has been unable to commit for {@code databaseDownAfter}. */
         STALLED,
-        /** It is a standby with WAL that its source doesn't have, and the engine doesn't rewind it. */
+        /** It is a standby with WAL that its source doesn't have, and it can't be rewound. */
         DIVERGED,
         OTHER
     }

@@ -19,6 +19,11 @@ public record Storage(Map<Discard.Kind, Inspection> inspections, List<WaitingRew
         waiting = List.copyOf(waiting);
     }
 
+    /** Whether the engine has found that it won't do this. A rewind is then replaced by a clone. */
+    public boolean refuses(Discard.Kind kind) {
+        return inspections.containsKey(kind) && inspections.get(kind).refusal().isPresent();
+    }
+
     /**
      * @param claims the PersistentVolumeClaims whose data would go
      * @param spared the members that are delayed or never promoted: their data may be old on purpose

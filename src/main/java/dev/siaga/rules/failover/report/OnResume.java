@@ -83,7 +83,7 @@ public record OnResume(Effect effect, String message) {
             return Optional.of(new OnResume(Effect.REWIND, "a rewind or a clone of " + whom));
         }
         return Optional.of(
-                point.isPresent() && s.estate().engine().rewinds()
+                point.isPresent()
                         ? new OnResume(Effect.REWIND, "a rewind of " + whom)
                         : new OnResume(Effect.CLONE, "a clone of " + whom));
     }

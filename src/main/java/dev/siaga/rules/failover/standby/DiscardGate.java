@@ -108,6 +108,7 @@ public final class DiscardGate {
     /** A guard waits inside pg_rewind, so its member is down. The report of one that runs is out of date. */
     public static Optional<FailoverDecision> waitingRewind(Snapshot s) {
         return s.storage().waiting().stream()
+                .filter(_ -> !s.storage().refuses(Discard.Kind.REWIND_WITHOUT_COPY))
                 .filter(rewind -> s.observation().members().stream()
                         .anyMatch(member -> member instanceof Member.Stopped
                                 && member.name().equals(rewind.member())))

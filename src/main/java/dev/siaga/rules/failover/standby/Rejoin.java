@@ -1,6 +1,7 @@
 package dev.siaga.rules.failover.standby;
 
 import dev.siaga.rules.failover.fencing.Fence;
+import dev.siaga.rules.failover.model.Discard;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
@@ -113,10 +114,16 @@ public final class Rejoin {
      * primary: afterwards a member may have that timeline from there.
      */
     public static Optional<FailoverDecision> fork(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
+        return byTimelines(s, q, h)
+                .or(() -> Optional.of(reclone(h, fromNowOn(s))).filter(_ -> rewindRefused(s, q, h)));
+    }
+
+    private static Optional<FailoverDecision> byTimelines(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
         return switch (s.permit().lastKnown()) {
             case Permit.Primary ended ->
                 onOrBeyond(s, timelines(q).foreignAfter(ended.epoch()))
-                                || needsRewind(s, q) && !s.estate().engine().rewinds()
+                                || rewindRefused(s, q, h)
+                                || needsRewind(s, q) && !getsRewind(s)
                         ? Optional.of(discard(s, q, h, ended))
                         : Optional.empty();
             case Permit.Standby standby when standby.epoch() < h.epoch() -> received(s, q, h, standby);
@@ -146,18 +153,36 @@ public final class Rejoin {
      * was away while another held primacy.
      */
     public static Optional<FailoverDecision> unturned(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
-        TimelineHistory timelines = timelines(q);
+        if (!mayNotHaveTurned(s, q, h)) {
+            return Optional.empty();
+        }
+        // A member that was stopped for a rewind may wait for a permission, which only a standby city gives.
+        return StalledStart.toClone(s, q, h)
+                .filter(_ -> !s.estate().engine().rewinds())
+                .or(() -> obstacle(s, q))
+                .or(() -> fork(s, q, h));
+    }
+
+    private static boolean mayNotHaveTurned(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
         return switch (s.permit().lastKnown()) {
-            case Permit.Primary ended
-            when timelines.turnedIn(ended.epoch()).filter(h.city()::equals).isPresent() ->
-                obstacle(s, q).or(() -> fork(s, q, h));
-            case Permit.Standby standby when timelines.leftSince(standby.epoch(), h.city()) -> fork(s, q, h);
-            default -> Optional.empty();
+            case Permit.Primary ended -> timelines(q).turnedIn(ended.epoch()).equals(Optional.of(h.city()));
+            case Permit.Standby standby -> timelines(q).leftSince(standby.epoch(), h.city());
+            case Permit.Recloning _, Permit.Absent _ -> false;
         };
     }
 
     private static boolean needsRewind(Snapshot s, Quorum.Reachable q) {
         return divergence(s, q).filter(own -> own.atMost() > 0).isPresent();
+    }
+
+    /** A city that is checked again after it has followed would have its rewound timeline taken for a fork. */
+    private static boolean rewindRefused(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
+        return (s.storage().refuses(Discard.Kind.REWIND) || mayNotHaveTurned(s, q, h))
+                && !Discard.toRewindOnOrder(s).isEmpty();
+    }
+
+    private static boolean getsRewind(Snapshot s) {
+        return s.estate().engine().rewinds() || !Discard.toRewindOnOrder(s).isEmpty();
     }
 
     private static FailoverDecision discard(Snapshot s, Quorum.Reachable q, Quorum.Holder h, Permit.Primary ended) {

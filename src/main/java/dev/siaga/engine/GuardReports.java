@@ -1,4 +1,4 @@
-package dev.siaga.patroni;
+package dev.siaga.engine;
 
 import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.patroni.GuardReport.WalCopy;
@@ -9,20 +9,28 @@ import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.PrimaryChange;
 import dev.siaga.rules.failover.model.Storage;
 import dev.siaga.rules.failover.model.TimelineHistory;
-import io.fabric8.kubernetes.api.model.Pod;
+import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Takes what the members' guards report: rewinds that wait, copies of WAL, and the transactions in them. */
-record GuardReports(PatroniMembers members, Moves moves) {
-    void read(EstateState estate) {
+@Singleton
+public class GuardReports {
+    private final Moves moves;
+
+    public GuardReports(Moves moves) {
+        this.moves = moves;
+    }
+
+    /** @param reports of each member, as {@link GuardReport} reads them */
+    public void read(EstateState estate, Map<String, Map<String, String>> reports) {
         List<Storage.WaitingRewind> waiting = new ArrayList<>();
-        for (Pod pod : members.pods(estate.local()).orElse(List.of())) {
-            String member = pod.getMetadata().getName();
-            GuardReport.waiting(member, pod.getMetadata().getAnnotations()).ifPresent(waiting::add);
-            GuardReport.copies(pod.getMetadata().getAnnotations()).forEach(copy -> kept(estate, member, copy));
-        }
+        reports.forEach((member, report) -> {
+            GuardReport.waiting(member, report).ifPresent(waiting::add);
+            GuardReport.copies(report).forEach(copy -> kept(estate, member, copy));
+        });
         estate.health().storage().waiting(waiting);
     }
 
