@@ -98,6 +98,26 @@ final class Commits {
         }
     }
 
+    /**
+     * A standby with diverged WAL connects, and reports the end of its own. The manual admits that for a standby which
+     * had this address before the promotion, and for an estate that doesn't count as synchronous.
+     */
+    void claimed(Postgres standby) {
+        SimEstate estate = database.member.estate;
+        if (database.accepting()
+                && standby.turnedAt > database.stateSince
+                && estate.witness.relied
+                && !alone()
+                && counts(standby.member)
+                && !waiting.isEmpty()
+                && waiting.element().lsn() <= standby.log.lsn()
+                && has(waiting.element().lsn()) == needed - 1) {
+            estate.witness.violated("I4: %s at %s confirms the commit at %d of %s, and doesn't have it"
+                    .formatted(
+                            standby.member.name, standby.log, waiting.element().lsn(), database.member.name));
+        }
+    }
+
     void received() {
         release();
         while (!waiting.isEmpty()

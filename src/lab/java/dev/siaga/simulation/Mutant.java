@@ -105,6 +105,8 @@ enum Mutant {
     CITIES_OF_OWN_POLICY,
     /** What was proved of the commits outlasts a change of the cities. CityChangeHistoriesTest shows it. */
     PROOF_OUTLASTS_CITIES,
+    /** A city with diverged WAL follows while commits wait for it. TwoCitiesTest shows it. */
+    DIVERGED_STANDBY_COUNTED,
     /** Data is rewound and deleted whatever the policy says, and without a copy. */
     NO_DISCARD_GATE,
 
@@ -172,6 +174,10 @@ enum Mutant {
                 new Altered(s)
                         .with(Altered.among(s.estate(), s.estate().declared().cities()))
                         .snapshot();
+            case DIVERGED_STANDBY_COUNTED ->
+                e.city().equals(s.self()) || s.permit().epoch() >= e.epoch()
+                        ? s
+                        : with(s, q, e.received(without(e.syncStandbys(), s.self())));
             case BROKEN_FENCE_TRUSTED -> with(s, q, e.with(e.conditions().stopped()));
             case WHOLE_RPO_FOR_LAG -> with(s, q, e.with(e.conditions().withFloorAtMost(Lsn.ZERO)));
             case OLDER_VOLUME_TRUSTED -> Altered.trustingOldPrimary(s, q, e);

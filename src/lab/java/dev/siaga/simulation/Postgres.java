@@ -31,6 +31,9 @@ final class Postgres {
     State state = State.DOWN;
     long stateSince;
     Source source = NOWHERE;
+    /** When it was last given another source. */
+    long turnedAt;
+
     boolean streaming;
     boolean frozen;
     boolean diskFull;
@@ -283,6 +286,7 @@ final class Postgres {
     void follow(Source next) {
         if (!source.equals(next)) {
             source = next;
+            turnedAt = world().now();
             streaming = false;
         }
     }

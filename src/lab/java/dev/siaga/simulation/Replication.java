@@ -125,6 +125,7 @@ final class Replication {
             return;
         }
         standby.streaming = false;
+        sender.commits.claimed(standby);
         long fork = standby.log.believedFork(sender.log);
         if (fork >= 0 && fork >= standby.log.lsn()) {
             boolean covered = sender.log.timeline().number > standby.log.timeline().number

@@ -22,6 +22,7 @@ import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Streams;
 import dev.siaga.rules.failover.model.Timing;
 import dev.siaga.rules.failover.report.HeartbeatFactory;
+import dev.siaga.rules.failover.sync.DivergedStandby;
 import dev.siaga.rules.watch.CityFindings;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
@@ -439,12 +440,16 @@ public final class EstateState implements EstateView {
                         .unsteady(HeartbeatFactory.unsteady(observation(), local().slot())))
                 .highestHolder(known.holder())
                 .declaring(estate().cities());
-        return heartbeat.receiving(
-                observation().leader(ledBefore()),
-                estate().commits().synchronous()
-                        ? HeartbeatFactory.says(
-                                snapshot(now), heartbeat, replication.said(reading(), self, observation()))
-                        : Optional.empty());
+        Optional<String> leader = observation().leader(ledBefore());
+        if (!estate().commits().synchronous()) {
+            return heartbeat.receiving(leader, Optional.empty());
+        }
+        Snapshot seen = snapshot(now);
+        return heartbeat
+                .standing(heartbeat.standing().diverged(DivergedStandby.asksToBeLeftOut(seen)))
+                .receiving(
+                        leader,
+                        HeartbeatFactory.says(seen, heartbeat, replication.said(reading(), self, observation())));
     }
 
     /** Only where commits wait is the primary's address probed often enough to tell. */

@@ -53,6 +53,7 @@ record BeaconDocument(
         Boolean witnessDown,
         Long unreplayed,
         Boolean primaryUnreachable,
+        Boolean diverged,
         Boolean unfit,
         List<String> cities) {
     Heartbeat parse() {
@@ -77,6 +78,7 @@ record BeaconDocument(
                         unsteady,
                         Boolean.TRUE.equals(witnessDown),
                         Boolean.TRUE.equals(primaryUnreachable),
+                        Boolean.TRUE.equals(diverged),
                         fitness()),
                 Optional.ofNullable(highestHolder).map(City::new),
                 Optional.ofNullable(leader),
@@ -113,6 +115,7 @@ record BeaconDocument(
                 b.standing().witnessDown() ? true : null,
                 b.unreplayed() == 0 ? null : b.unreplayed(),
                 b.standing().primaryUnreachable() ? true : null,
+                b.standing().diverged() ? true : null,
                 b.standing().fitness() == Heartbeat.Fitness.UNTOLD
                         ? null
                         : b.standing().unfit(),

@@ -86,6 +86,34 @@ class TwoCitiesTest {
                         .orElseThrow());
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PATRONI", "CLOUDNATIVEPG"})
+    void an_old_primary_with_diverged_wal_confirms_no_commit_before_it_is_rewound(SimEngine engine) {
+        SimEstate estate = returnWithDivergedWal(engine, Mutant.NONE);
+
+        assertEquals(Optional.empty(), estate.world.failure());
+        assertTrue(estate.world.now() - estate.lastWrite < 3 * World.S);
+    }
+
+    @Test
+    void to_follow_with_diverged_wal_while_commits_wait_for_it_is_caught() {
+        Histories.assertBreaks("I4", returnWithDivergedWal(SimEngine.PATRONI, Mutant.DIVERGED_STANDBY_COUNTED));
+    }
+
+    /** The new primary's first commits wait for the only other city, which has written further on the old timeline. */
+    private static SimEstate returnWithDivergedWal(SimEngine engine, Mutant mutant) {
+        SimEstate estate = settled(Estate.Commits.WAIT, engine, mutant);
+        SimCity old = estate.witness.accepting().getFirst().city;
+        Arrays.fill(estate.starved, true);
+        Histories.pass(estate, 3);
+        old.power(false);
+        Arrays.fill(estate.starved, false);
+        Histories.pass(estate, 60);
+        old.power(true);
+        Histories.pass(estate, 120);
+        return estate;
+    }
+
     /** Patroni starts the member once a second, and each poll came just after a start. */
     @Test
     void a_member_that_fails_at_the_rate_of_the_polls_is_cloned_again() {
@@ -107,8 +135,12 @@ class TwoCitiesTest {
 
     /** Of a policy that permits no loss beyond an rpo of one minute. */
     private static SimEstate settled(Estate.Commits commits, Mutant mutant) {
+        return settled(commits, SimEngine.PATRONI, mutant);
+    }
+
+    private static SimEstate settled(Estate.Commits commits, SimEngine engine, Mutant mutant) {
         SimEstate estate = LongStream.iterate(1, seed -> seed + 1)
-                .mapToObj(seed -> new SimEstate(seed, 2, commits, mutant, null))
+                .mapToObj(seed -> new SimEstate(seed, 2, commits, engine, mutant, null))
                 .filter(drawn -> drawn.scenario.onRpoBreach() == Estate.OnRpoBreach.HOLD
                         && drawn.scenario.timing().recoveryPoint().toMinutes() == 1)
                 .findFirst()

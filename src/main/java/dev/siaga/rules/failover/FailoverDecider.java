@@ -34,6 +34,7 @@ import dev.siaga.rules.failover.standby.UpstreamDown;
 import dev.siaga.rules.failover.switchover.ServicesDown;
 import dev.siaga.rules.failover.switchover.Switchover;
 import dev.siaga.rules.failover.sync.CommitsNotWaiting;
+import dev.siaga.rules.failover.sync.DivergedStandby;
 import dev.siaga.rules.failover.sync.DuplicateApplicationName;
 import dev.siaga.rules.failover.sync.RpoLimit;
 import dev.siaga.rules.failover.sync.SyncFailover;
@@ -187,6 +188,7 @@ public final class FailoverDecider {
     private static Rules rejoining(Snapshot s, Reachable q, Holder h) {
         return first("disconnect-from-old-primary", () -> FencedPrimary.disconnectStandby(s, q, h))
                 .then("wait-for-new-primary", () -> Following.awaitPrimary(s, q, h))
+                .then("wait-until-not-synchronous", () -> DivergedStandby.awaitLeftOut(s, h))
                 .then("clone-after-restore", () -> AfterRestore.ofCity(s, q, h))
                 .then("clone-city-that-cannot-start", () -> StalledStart.toClone(s, q, h))
                 .then("wait-for-old-primary", () -> Rejoin.obstacle(s, q))

@@ -103,6 +103,7 @@ public record Heartbeat(
      * estate weaker while its writes are safe. {@code failedAsPrimary}: it won the last epoch, and none of its members became primary in it, or its
      * API server was too slow to keep the permit. {@code unsteady}: it stands by, and doesn't stream or is about to break its stream.
      * {@code primaryUnreachable}: it doesn't stream, and the primary's address hasn't answered it for a while.
+     * {@code diverged}: it has WAL that the primary lacks, and waits until commits don't wait for it.
      */
     public record Standing(
             Optional<String> crowded,
@@ -112,6 +113,7 @@ public record Heartbeat(
             boolean unsteady,
             boolean witnessDown,
             boolean primaryUnreachable,
+            boolean diverged,
             Fitness fitness) {
         /** Nothing is known to be wrong. */
         public static final Standing SOUND = new Standing(Optional.empty(), List.of());
@@ -124,7 +126,7 @@ public record Heartbeat(
 
         /** Of a city that has not failed to become primary, nor to stream. */
         public Standing(Optional<String> crowded, Services services, List<String> degraded) {
-            this(crowded, services, degraded, false, false, false, false, Fitness.UNTOLD);
+            this(crowded, services, degraded, false, false, false, false, false, Fitness.UNTOLD);
         }
 
         /** Of a city whose services nobody knows. */
@@ -134,28 +136,59 @@ public record Heartbeat(
 
         /** The same, of a city that has balked or not. */
         public Standing failedAsPrimary(boolean has) {
-            return new Standing(crowded, services, degraded, has, unsteady, witnessDown, primaryUnreachable, fitness);
+            return new Standing(
+                    crowded, services, degraded, has, unsteady, witnessDown, primaryUnreachable, diverged, fitness);
         }
 
         /** The same, of a city whose stream is unsteady or not. */
         public Standing unsteady(boolean is) {
             return new Standing(
-                    crowded, services, degraded, failedAsPrimary, is, witnessDown, primaryUnreachable, fitness);
+                    crowded,
+                    services,
+                    degraded,
+                    failedAsPrimary,
+                    is,
+                    witnessDown,
+                    primaryUnreachable,
+                    diverged,
+                    fitness);
         }
 
         /** The same, of a city that can't reach the witness, or can. */
         public Standing witnessDown(boolean is) {
             return new Standing(
-                    crowded, services, degraded, failedAsPrimary, unsteady, is, primaryUnreachable, fitness);
+                    crowded, services, degraded, failedAsPrimary, unsteady, is, primaryUnreachable, diverged, fitness);
         }
 
         public Standing primaryUnreachable(boolean is) {
-            return new Standing(crowded, services, degraded, failedAsPrimary, unsteady, witnessDown, is, fitness);
+            return new Standing(
+                    crowded, services, degraded, failedAsPrimary, unsteady, witnessDown, is, diverged, fitness);
+        }
+
+        public Standing diverged(boolean is) {
+            return new Standing(
+                    crowded,
+                    services,
+                    degraded,
+                    failedAsPrimary,
+                    unsteady,
+                    witnessDown,
+                    primaryUnreachable,
+                    is,
+                    fitness);
         }
 
         public Standing fitness(Fitness now) {
             return new Standing(
-                    crowded, services, degraded, failedAsPrimary, unsteady, witnessDown, primaryUnreachable, now);
+                    crowded,
+                    services,
+                    degraded,
+                    failedAsPrimary,
+                    unsteady,
+                    witnessDown,
+                    primaryUnreachable,
+                    diverged,
+                    now);
         }
 
         public boolean unfit() {

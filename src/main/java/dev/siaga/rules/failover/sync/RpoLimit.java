@@ -21,9 +21,6 @@ import java.util.stream.Stream;
  * renewal. Where Siaga can't make them wait, it stops the primary.
  */
 public final class RpoLimit {
-    /** No member has this name, so commits that wait for it are never acknowledged. */
-    private static final String NOBODY = "siaga-no-standby";
-
     /** The engine shows a change of its configuration within this time. */
     private static final Duration TO_CONFIGURE = Duration.ofMillis(1500);
 
@@ -86,7 +83,8 @@ public final class RpoLimit {
                 .distinct()
                 .toList();
         return new FailoverDecision.SetSyncStandbyNames(
-                Optional.of(SyncStandbySelection.names(1, standbys.isEmpty() ? List.of(NOBODY) : standbys)),
+                Optional.of(SyncStandbySelection.names(
+                        1, standbys.isEmpty() ? List.of(SyncStandbySelection.NOBODY) : standbys)),
                 Reason.RPO_LIMIT,
                 "the quorum doesn't answer: commits wait for another city, so that a failover loses no more than the RPO");
     }

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * For whom commits wait, and what the record says of it. PostgreSQL is told one member in each other city, the one that leads there, also where a city stands by: a new
@@ -27,6 +29,9 @@ import java.util.stream.Collectors;
  * is relied on alone only when it has all that was written before it was counted.
  */
 public final class SyncStandbySelection {
+    /** No member has this name, so commits that wait for it are never acknowledged. */
+    static final String NOBODY = "siaga-no-standby";
+
     private SyncStandbySelection() {}
 
     /** What a holder that runs a primary changes about it; empty when all is as it should be. */
@@ -52,16 +57,20 @@ public final class SyncStandbySelection {
         }
         return grown(s, q, record)
                 .or(() -> named(s, q, now, awaited.get()))
-                .or(() -> provable(s, q, now, awaited.get()) ? proved(s, q, record) : Optional.empty());
+                .or(() -> provable(s, q, now, awaited.get()) ? proved(s, q, record, awaited.get()) : Optional.empty());
     }
 
     /** After a change of the cities, a commit proves something only once PostgreSQL waits for the new ones. */
     private static boolean provable(Snapshot s, Reachable q, SyncStandbySet now, Observation.SyncStandbyNames awaited) {
-        return !now.citiesChanged()
-                || s.streams().settled().isPresent()
-                        && awaited.names()
-                                .filter(names(needed(s), standbys(s, q, now))::equals)
-                                .isPresent();
+        return !now.citiesChanged() || inEffect(s, q, now, awaited);
+    }
+
+    /** Whether PostgreSQL has loaded the names that are wanted now. */
+    private static boolean inEffect(Snapshot s, Reachable q, SyncStandbySet now, Observation.SyncStandbyNames awaited) {
+        return s.streams().settled().isPresent()
+                && awaited.names()
+                        .filter(names(needed(s), standbys(s, q, now))::equals)
+                        .isPresent();
     }
 
     /** First the record says that no failover may count on commits. Only then may they stop waiting. */
@@ -99,7 +108,9 @@ public final class SyncStandbySelection {
             boolean another = name.isPresent()
                     && next.members().containsKey(city)
                     && !next.members().get(city).contains(name.get());
-            boolean back = !next.out(city) || s.streams().lately().contains(name.orElse(""));
+            // A standby with diverged WAL streams for a moment at each attempt.
+            boolean back = !next.out(city)
+                    || s.streams().lately().contains(name.orElse("")) && reached(q, record, city, Lsn.ZERO);
             next = another && back ? next.wider(city, name.get()) : next;
         }
         return next.equals(record.syncStandbys())
@@ -166,7 +177,7 @@ public final class SyncStandbySelection {
     private static List<String> standbys(Snapshot s, Reachable q, SyncStandbySet now) {
         boolean serves = s.observation().running(Member.Role.PRIMARY).isPresent();
         List<String> all = s.otherCities()
-                .filter(city -> !now.out(city))
+                .filter(city -> !now.out(city) && !(serves && diverged(q, city)))
                 .flatMap(city -> named(q, now, city).stream())
                 // A member of this city would acknowledge commits under such a name.
                 .filter(name ->
@@ -176,7 +187,20 @@ public final class SyncStandbySelection {
         List<String> there = all.stream()
                 .filter(name -> !serves || s.streams().lately().contains(name))
                 .toList();
-        return there.size() < needed(s) ? all : there;
+        if (there.size() >= needed(s)) {
+            return there;
+        }
+        boolean mustChange = serves && s.otherCities().anyMatch(city -> diverged(q, city));
+        return Stream.concat(
+                        all.stream(),
+                        IntStream.range(all.size(), mustChange ? needed(s) : 0).mapToObj(n -> NOBODY + "-" + (n + 1)))
+                .toList();
+    }
+
+    /** See {@link DivergedStandby}. */
+    private static boolean diverged(Reachable q, City city) {
+        return q.heartbeats().containsKey(city)
+                && q.heartbeats().get(city).standing().diverged();
     }
 
     private static int needed(Snapshot s) {
@@ -220,7 +244,8 @@ public final class SyncStandbySelection {
      * A member has all that was acknowledged before it was counted once it has come as far as the log went then. A city for which commits certainly wait no more is out once
      * all others have come as far.
      */
-    private static Optional<FailoverDecision> proved(Snapshot s, Reachable q, EpochRecord record) {
+    private static Optional<FailoverDecision> proved(
+            Snapshot s, Reachable q, EpochRecord record, Observation.SyncStandbyNames awaited) {
         if (!DuplicateApplicationName.streaming(s).isEmpty()) {
             return Optional.empty(); // the second one may be in a city that would be taken for out
         }
@@ -248,7 +273,9 @@ public final class SyncStandbySelection {
         for (City city : s.otherCities().filter(city -> !counted.contains(city)).toList()) {
             boolean away =
                     named(q, known, city).filter(s.streams().lately()::contains).isEmpty();
-            next = settled && away ? next.with(city, Set.of()) : next;
+            // A diverged city hasn't followed in this epoch, so it is alone with no commit.
+            boolean neverCounted = diverged(q, city) && !known.proved(city) && inEffect(s, q, known, awaited);
+            next = (settled || neverCounted) && away ? next.with(city, Set.of()) : next;
         }
         boolean whole = s.otherCities().allMatch(next.members()::containsKey);
         SyncStandbySet last = whole ? next.complete() : next;

@@ -110,6 +110,57 @@ class SyncStandbySelectionTest {
     }
 
     @Test
+    void a_diverged_city_is_recorded_as_out_only_when_postgresql_no_longer_waits_for_it() {
+        SyncStandbySet won = PROVED.wonBy(JAKARTA, "member-0");
+        String one = "ANY 1 (\"surabaya-0\")";
+        Heartbeat diverged = diverged(BANDUNG, "bandung-0");
+
+        var names = assertInstanceOf(
+                SetSyncStandbyNames.class, decision(serving(won, ours(BOTH)).heartbeat(diverged), silent(false)));
+        assertEquals(Optional.of(one), names.names());
+
+        Given renamed = serving(won, ours(one)).heartbeat(diverged);
+        assertEquals(Reason.SERVING, decision(renamed, silent(false)).reason());
+        assertEquals(
+                won.with(BANDUNG, Set.of()),
+                assertInstanceOf(RecordSyncStandbys.class, decision(renamed, silent(true)))
+                        .syncStandbys());
+    }
+
+    @Test
+    void commits_go_on_waiting_if_all_other_cities_have_diverged() {
+        Given given = serving(PROVED.wonBy(JAKARTA, "member-0"), ours(BOTH))
+                .heartbeat(diverged(BANDUNG, "bandung-0"))
+                .heartbeat(diverged(SURABAYA, "surabaya-0"));
+
+        assertEquals(
+                Optional.of("ANY 1 (\"siaga-no-standby-1\")"),
+                assertInstanceOf(SetSyncStandbyNames.class, decision(given, silent(false)))
+                        .names());
+    }
+
+    private static Heartbeat diverged(City city, String leader) {
+        return Given.heartbeat(city, Heartbeat.Role.STANDBY, 1000)
+                .receiving(Optional.of(leader), Optional.empty())
+                .standing(Heartbeat.Standing.SOUND.diverged(true));
+    }
+
+    /** No city streams. */
+    private static Streams silent(boolean namesLoaded) {
+        return new Streams(
+                Map.of(),
+                Duration.ZERO,
+                Set.of(),
+                Optional.of(new Lsn(1000)).filter(_ -> namesLoaded),
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
+    }
+
+    @Test
     void who_is_to_be_counted_is_written_down_before() {
         Heartbeat led = Given.heartbeat(BANDUNG, Heartbeat.Role.STANDBY, 1000)
                 .receiving(Optional.of("bandung-1"), Optional.empty());

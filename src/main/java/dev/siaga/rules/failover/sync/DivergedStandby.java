@@ -1,0 +1,62 @@
+package dev.siaga.rules.failover.sync;
+
+import dev.siaga.rules.failover.model.EpochRecord;
+import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Heartbeat;
+import dev.siaga.rules.failover.model.Quorum.Holder;
+import dev.siaga.rules.failover.model.Quorum.Reachable;
+import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Snapshot;
+import dev.siaga.rules.failover.model.SyncStandbySet;
+import java.util.Optional;
+
+/**
+ * A standby with diverged WAL reports the end of that WAL as flushed, and the new primary takes this for a confirmation of
+ * its own commits up to there. So its city says in its heartbeat that it has diverged, and follows only when the
+ * epoch's record shows that commits don't wait for it.
+ */
+public final class DivergedStandby {
+    private DivergedStandby() {}
+
+    /** Whether this city asks the primary city to leave it out of {@code synchronous_standby_names}. */
+    public static boolean asksToBeLeftOut(Snapshot s) {
+        return s.quorum() instanceof Reachable q
+                && q.holdersRecord()
+                        .filter(record -> s.permit().lastKnown().epoch() < record.epoch()
+                                && !record.city().equals(s.self())
+                                && !s.observation()
+                                        .follows(s.estate().upstreams().get(record.city()))
+                                && mayCountThisCity(s, q, record)
+                                && hasDiverged(s, record))
+                        .isPresent();
+    }
+
+    public static Optional<FailoverDecision> awaitLeftOut(Snapshot s, Holder h) {
+        return asksToBeLeftOut(s)
+                ? Optional.of(new FailoverDecision.Hold(
+                        Reason.AWAITING_NEW_PRIMARY,
+                        "this city has WAL that %s lacks, and could confirm commits that it doesn't have: waiting until commits don't wait for it"
+                                .formatted(h.city())))
+                : Optional.empty();
+    }
+
+    /** A primary city that chooses no synchronous standbys would never answer. No failover relies on its commits. */
+    private static boolean mayCountThisCity(Snapshot s, Reachable q, EpochRecord record) {
+        SyncStandbySet set = record.syncStandbys();
+        return s.estate().commits().synchronous()
+                && set.leader(record.city()).isPresent()
+                && set.notWaiting().isEmpty()
+                && !set.members().containsKey(s.self())
+                && Optional.ofNullable(q.heartbeats().get(record.city()))
+                        .flatMap(Heartbeat::ineligibleReason)
+                        .isEmpty();
+    }
+
+    private static boolean hasDiverged(Snapshot s, EpochRecord record) {
+        long epoch = s.permit().lastKnown().epoch();
+        return s.observation()
+                .runningMembers()
+                .anyMatch(member ->
+                        !record.timelines().holds(epoch, member.timeline(), member.position(), record.timeline()));
+    }
+}
