@@ -26,7 +26,7 @@ record AdoptRefusals(
                     + String.join("; ", draft.found().notes()));
         }
         if (draft instanceof InitDraft.Draft.OfCloudNativePg clusters) {
-            List<String> faults = new InitChecks(clusters.init()).faults();
+            List<String> faults = clusters.checks().faults();
             if (!faults.isEmpty()) {
                 throw new Problem("nothing was changed. In " + String.join(". In ", faults));
             }

@@ -8,26 +8,36 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What doctor would find in the Clusters of CloudNativePG, and no patch mends. Each line has its city and its remedy. */
-record InitChecks(InitCloudNativePg init) {
+record InitChecks(List<Line> lines) {
+    record Line(String city, boolean fault, String text) {}
+
+    static InitChecks of(InitCloudNativePg init) {
+        return new InitChecks(init.found().keySet().stream()
+                .flatMap(city -> lines(init, city))
+                .toList());
+    }
 
     /** Faults, and what couldn't be checked. */
     List<String> warnings() {
-        return init.found().keySet().stream()
-                .flatMap(city -> warnings(city).stream())
-                .toList();
+        return texts(_ -> true);
     }
 
     List<String> warnings(String city) {
-        return lines(city, verdict -> verdict != Finding.Verdict.GOOD).toList();
+        return texts(line -> line.city().equals(city));
     }
 
     List<String> faults() {
-        return init.found().keySet().stream()
-                .flatMap(city -> lines(city, Finding.Verdict.FAULT::equals))
+        return texts(Line::fault);
+    }
+
+    private List<String> texts(Predicate<Line> wanted) {
+        return lines.stream()
+                .filter(wanted)
+                .map(line -> line.city() + ": " + line.text())
                 .toList();
     }
 
-    private Stream<String> lines(String city, Predicate<Finding.Verdict> wanted) {
+    private static Stream<Line> lines(InitCloudNativePg init, String city) {
         FoundCluster own = init.found().get(city);
         List<CertificateChecks.OtherCity> others = init.cities().stream()
                 .filter(other -> !other.equals(city))
@@ -36,9 +46,12 @@ record InitChecks(InitCloudNativePg init) {
                         init.address(other),
                         Optional.ofNullable(init.found().get(other)).map(FoundCluster::tls)))
                 .toList();
-        Stream<String> certificates = CertificateChecks.of(own.tls(), others).stream()
-                .filter(finding -> wanted.test(finding.verdict()))
-                .map(finding -> finding.message() + (finding.remedy().isEmpty() ? "" : "; " + finding.remedy()));
-        return Stream.concat(own.unsupported().stream(), certificates).map(line -> city + ": " + line);
+        Stream<Line> certificates = CertificateChecks.of(own.tls(), others).stream()
+                .filter(finding -> finding.verdict() != Finding.Verdict.GOOD)
+                .map(finding -> new Line(
+                        city,
+                        finding.verdict() == Finding.Verdict.FAULT,
+                        finding.message() + (finding.remedy().isEmpty() ? "" : "; " + finding.remedy())));
+        return Stream.concat(own.unsupported().stream().map(why -> new Line(city, true, why)), certificates);
     }
 }

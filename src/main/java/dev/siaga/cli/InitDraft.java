@@ -19,13 +19,17 @@ record InitDraft(EstateOptions options, CityContexts places, CitySearch.Asking a
 
         /** What is wrong with the databases, or couldn't be checked. The manifests have it as comments. */
         default List<String> warnings() {
-            return this instanceof OfCloudNativePg clusters ? new InitChecks(clusters.init()).warnings() : List.of();
+            return this instanceof OfCloudNativePg clusters ? clusters.checks().warnings() : List.of();
         }
 
         record OfPatroni(String manifests, CitySearch<FoundPatroni> found, InitProfile profile) implements Draft {}
 
         record OfCloudNativePg(
-                String manifests, CitySearch<FoundCluster> found, InitProfile profile, InitCloudNativePg init)
+                String manifests,
+                CitySearch<FoundCluster> found,
+                InitProfile profile,
+                InitCloudNativePg init,
+                InitChecks checks)
                 implements Draft {}
     }
 
@@ -47,7 +51,7 @@ record InitDraft(EstateOptions options, CityContexts places, CitySearch.Asking a
         }
         InitCloudNativePg init = init(found, List.of());
         String patch = init.patch(city);
-        new InitChecks(init).warnings(city).forEach(warn);
+        InitChecks.of(init).warnings(city).forEach(warn);
         return patch;
     }
 
@@ -74,13 +78,14 @@ record InitDraft(EstateOptions options, CityContexts places, CitySearch.Asking a
         CitySearch<List<FoundPooler>> poolers =
                 poolers(found, found.any().orElseThrow().namespace());
         InitProfile profile = profile();
+        InitChecks checks = InitChecks.of(init);
         String manifests = init.manifests(
                 places.witness(),
                 profile,
                 new InitPoolers(options.estate(), poolers.byCity()),
-                Stream.concat(notes(found, poolers).stream(), new InitChecks(init).warnings().stream())
+                Stream.concat(notes(found, poolers).stream(), checks.warnings().stream())
                         .toList());
-        return new Draft.OfCloudNativePg(manifests, found, profile, init);
+        return new Draft.OfCloudNativePg(manifests, found, profile, init, checks);
     }
 
     /** @param ofPatroni why no Patroni was found, if one was looked for */
