@@ -41,9 +41,6 @@ public final class DemoMain {
     /** Each member has a JVM for its agent, and Percona's operator adds a pgBackRest repository to each city. */
     private static final long MEMORY_MEBIBYTES = 8 * 1024;
 
-    /** CloudNativePG restarts each new primary once. */
-    private static final Duration RESTART = Duration.ofSeconds(10);
-
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private final RunningEstate running;
@@ -207,7 +204,6 @@ public final class DemoMain {
         var dual = running.judges().probe().dualWriterMillis();
         var first = seconds(recovered.getFirst());
         var maker = running.estate().maker();
-        boolean restarts = maker.restartsNewPrimary();
         var verdict = new Verdict("power-cut");
         if (!maker.name().equals(Maker.MANIFESTS.name())) {
             verdict.tell("who made the databases", "maker", maker.name());
@@ -238,8 +234,8 @@ public final class DemoMain {
                         UNPLANNED_OUTAGE,
                         "unplanned_outage_s",
                         unplanned.isZero() ? "0" : seconds(unplanned),
-                        restarts ? "only its restart of the new primary, at most " + RESTART.toSeconds() : "never",
-                        unplanned.compareTo(restarts ? RESTART : Duration.ZERO) <= 0)
+                        "never",
+                        unplanned.isZero())
                 .tell("rows acknowledged", "acknowledged", ledger.acknowledged())
                 .expect(
                         "acknowledged rows lost",
@@ -283,7 +279,7 @@ public final class DemoMain {
                     "listed",
                     listed.orders(),
                     "those of the lost rows",
-                    listed.agrees(ledger.lost().size()));
+                    listed.agrees(ledger.lost().size(), City.ALL.size()));
         }
         running.lab()
                 .everyCity()

@@ -50,7 +50,7 @@ record ListedLoss(long orders) {
     }
 
     /** A commit whose answer the fault has cut off is lost too, though its client wasn't told of it. */
-    boolean agrees(int lostRows) {
-        return orders >= lostRows && orders <= lostRows + City.ALL.size();
+    boolean agrees(int lostRows, long unanswered) {
+        return orders >= lostRows && orders <= lostRows + unanswered;
     }
 }

@@ -154,9 +154,4 @@ public final class CloudNativePg implements Maker {
     public void furnish(String primary) {
         OrdersTables.make(primary);
     }
-
-    @Override
-    public boolean restartsNewPrimary() {
-        return true;
-    }
 }

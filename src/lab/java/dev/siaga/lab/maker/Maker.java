@@ -71,11 +71,6 @@ public interface Maker {
         return "patroni: {ttl: 20s, loopWait: 2s, retryTimeout: 3s}";
     }
 
-    /** Whether it restarts a primary after its promotion, which stops writes once more. */
-    default boolean restartsNewPrimary() {
-        return false;
-    }
-
     /** Whether the primary keeps a replication slot for each other city. */
     default boolean keepsSlots() {
         return true;
