@@ -15,6 +15,7 @@ import org.junit.platform.suite.api.Suite;
             "dev.siaga.agent.InspectionIT",
             "dev.siaga.agent.LocalDatabaseIT",
             "dev.siaga.agent.LocalSlotsIT",
+            "dev.siaga.agent.RewindIT",
             "dev.siaga.agent.ShutdownWatchIT",
             "dev.siaga.agent.PostgresLauncherIT",
             "dev.siaga.pooler.PoolerPodIT",
