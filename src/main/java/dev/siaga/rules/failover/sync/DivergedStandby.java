@@ -54,9 +54,10 @@ public final class DivergedStandby {
 
     private static boolean hasDiverged(Snapshot s, EpochRecord record) {
         long epoch = s.permit().lastKnown().epoch();
+        // The heartbeat can show the new primary before the record has its timeline.
+        long current = record.timelines().toldAfter(record.epoch() - 1) ? record.timeline() : Long.MAX_VALUE;
         return s.observation()
                 .runningMembers()
-                .anyMatch(member ->
-                        !record.timelines().holds(epoch, member.timeline(), member.position(), record.timeline()));
+                .anyMatch(member -> !record.timelines().holds(epoch, member.timeline(), member.position(), current));
     }
 }
