@@ -2,6 +2,7 @@ package dev.siaga.quorum;
 
 import dev.siaga.adapter.etcd.Changes;
 import dev.siaga.adapter.etcd.Etcd;
+import dev.siaga.adapter.etcd.KeyRange;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
@@ -11,6 +12,7 @@ import dev.siaga.estate.EstateKey;
 import dev.siaga.operator.OperatorClock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,11 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The documents of all estates as a majority has them now. Only what has changed since the last answer is asked for, in a read that proves as much as one of
- * everything. All of them are read again after a silence, where some were deleted, and from time to time.
+ * The documents of this shard's estates as a majority has them now. Only what has changed since the last answer is asked for, in a read that proves as much as one of
+ * everything. All of them are read again after a silence, where some were deleted, when the ranges change, and from time to time.
  */
 final class AllDocuments {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -33,6 +36,8 @@ final class AllDocuments {
     /** By the estate's prefix, each in the order of the keys: another list when one of them has changed. */
     private final Map<String, List<KeyValue>> known = new HashMap<>();
 
+    private final OwnRanges own = new OwnRanges();
+    private List<KeyRange> ranges = List.of();
     private Optional<Revision> at = Optional.empty();
     private long wholeAt;
     private long inAll;
@@ -48,16 +53,19 @@ final class AllDocuments {
     }
 
     /** Brings them up to date. Answers which estates have others than before, by their prefixes. */
-    QuorumAnswer<Set<String>> read() {
+    QuorumAnswer<Set<String>> read(Collection<EstateKey> estates) {
+        List<KeyRange> before = ranges;
+        ranges = own.of(estates.stream().map(EstateKey::prefix).collect(Collectors.toCollection(TreeSet::new)));
         if (at.isEmpty()) {
             // After a silence all is busy, and the answer is the longest there is. Who gives it up too soon asks again
             // and again, and leaves no time for permits.
-            return whole(etcd.longRange(EstateKey.ROOT, PATIENCE.multipliedBy(3)));
+            return whole(etcd.longRead(ranges, PATIENCE.multipliedBy(3)));
         }
-        Optional<Revision> last = at.filter(_ -> clock.nanoTime() - wholeAt < KNOWN_FOR.toNanos());
+        Optional<Revision> last =
+                at.filter(_ -> ranges.equals(before) && clock.nanoTime() - wholeAt < KNOWN_FOR.toNanos());
         at = Optional.empty();
         if (last.isPresent()) {
-            switch (etcd.changes(EstateKey.ROOT, last.get().number() + 1, PATIENCE)) {
+            switch (etcd.changes(ranges, last.get().number() + 1, PATIENCE)) {
                 case Answered<Changes>(Changes changes, Revision revision) -> {
                     if (revision.continues(last.get())) {
                         Set<String> changed = take(changes.changed());
@@ -72,21 +80,21 @@ final class AllDocuments {
                 }
             }
         }
-        return whole(etcd.range(EstateKey.ROOT, PATIENCE));
+        return whole(etcd.changes(ranges, 0, PATIENCE));
     }
 
-    private QuorumAnswer<Set<String>> whole(QuorumAnswer<List<KeyValue>> answer) {
+    private QuorumAnswer<Set<String>> whole(QuorumAnswer<Changes> answer) {
         return switch (answer) {
-            case Answered<List<KeyValue>>(List<KeyValue> pairs, Revision revision) -> {
+            case Answered<Changes>(Changes all, Revision revision) -> {
                 Set<String> changed = new HashSet<>(known.keySet()); // of some, nothing may be left
                 known.clear();
                 inAll = 0;
                 wholeAt = clock.nanoTime();
                 at = Optional.of(revision);
-                changed.addAll(take(pairs));
+                changed.addAll(take(all.changed()));
                 yield new Answered<>(changed, revision);
             }
-            case Unavailable<List<KeyValue>>(String reason, boolean ambiguous) -> new Unavailable<>(reason, ambiguous);
+            case Unavailable<Changes>(String reason, boolean ambiguous) -> new Unavailable<>(reason, ambiguous);
         };
     }
 
@@ -99,6 +107,7 @@ final class AllDocuments {
             inAll += now.size() - before.size();
             known.put(estate, now);
         });
+        own.shown(byEstate.keySet());
         return byEstate.keySet();
     }
 

@@ -30,7 +30,7 @@ final class PartsReader {
     private static final Duration REFUSED_FOR = Duration.ofSeconds(30);
     private static final int LOOKED_AT_AGAIN = 4;
     /** etcd takes 128 operations in a transaction unless it is told otherwise. */
-    private static final int AT_ONCE = 120;
+    static final int AT_ONCE = 120;
 
     private record Refusal(EstateKey estate, long at) {}
 

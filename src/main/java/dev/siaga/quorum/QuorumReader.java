@@ -28,7 +28,7 @@ import java.util.function.Function;
 
 /**
  * Reads what a majority of the quorum knows, each estate at one revision, by its parts: what one city writes too much of is left out, and the
- * rest is heard. Estates that don't fit into one transaction are read all at once by their common prefix, while the answer is as short as what
+ * rest is heard. Estates that don't fit into one transaction are read all at once by ranges of keys, while the answer is as short as what
  * Siaga writes.
  */
 @Singleton
@@ -155,7 +155,7 @@ public class QuorumReader {
     private boolean readTogether(List<EstateState> all) {
         long asked = clock.nanoTime();
         all.forEach(estate -> estate.quorum().asked(asked));
-        switch (documents.read()) {
+        switch (documents.read(all.stream().map(EstateState::key).toList())) {
             case QuorumAnswer.Answered<Set<String>>(Set<String> changed, Revision revision) -> {
                 readings.keySet().removeIf(estate -> changed.contains(estate.prefix()));
                 all.forEach(estate -> estate.quorumSaid(

@@ -1,7 +1,9 @@
 package dev.siaga.quorum;
 
+import dev.siaga.adapter.etcd.Changes;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.Grant;
+import dev.siaga.adapter.etcd.KeyRange;
 import dev.siaga.adapter.etcd.KeyValue;
 import dev.siaga.adapter.etcd.LeaseState;
 import dev.siaga.adapter.etcd.Operation;
@@ -19,6 +21,7 @@ final class ShortAnswers implements Etcd {
     static final int LONGEST = 1 << 24;
 
     final TreeMap<String, KeyValue> pairs = new TreeMap<>();
+    List<KeyRange> lastRanges = List.of();
     int asked;
     boolean silent;
     /** How long the last long answer might take. */
@@ -38,9 +41,20 @@ final class ShortAnswers implements Etcd {
     }
 
     @Override
-    public QuorumAnswer<List<KeyValue>> longRange(String prefix, Duration within) {
+    public QuorumAnswer<Changes> changes(List<KeyRange> ranges, long since, Duration within) {
+        List<KeyValue> inside = ranges.stream()
+                .flatMap(range -> pairs.subMap(range.first(), range.last() + Character.MAX_VALUE).values().stream())
+                .toList();
+        List<KeyValue> changed =
+                inside.stream().filter(pair -> pair.modRevision() >= since).toList();
+        lastRanges = ranges;
+        return answered(new Changes(changed, inside.size()), changed);
+    }
+
+    @Override
+    public QuorumAnswer<Changes> longRead(List<KeyRange> ranges, Duration within) {
         givenForLong = within;
-        return range(prefix, within);
+        return changes(ranges, 0, within);
     }
 
     @Override

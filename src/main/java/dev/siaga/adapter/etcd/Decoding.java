@@ -35,8 +35,13 @@ final class Decoding {
     }
 
     /** etcd counts before it leaves out what hasn't changed. */
-    static Changes changes(Fields answer) {
-        return new Changes(pairs(answer), answer.number("count").orElse(0));
+    static Changes changes(Fields answer, int questions) {
+        List<Fields> ranges = ranges(answer, questions);
+        return new Changes(
+                ranges.stream().flatMap(range -> pairs(range).stream()).toList(),
+                ranges.stream()
+                        .mapToLong(range -> range.number("count").orElse(0))
+                        .sum());
     }
 
     static Optional<KeyValue> single(Fields answer) {
@@ -49,10 +54,13 @@ final class Decoding {
 
     /** Of a transaction that only reads. */
     static List<List<KeyValue>> found(Fields answer, int questions) {
-        List<List<KeyValue>> found = answer.list(
+        return ranges(answer, questions).stream().map(Decoding::pairs).toList();
+    }
+
+    private static List<Fields> ranges(Fields answer, int questions) {
+        List<Fields> found = answer.list(
                 "responses",
                 response -> response.object("response_range")
-                        .map(Decoding::pairs)
                         .orElseThrow(() -> new MalformedAnswer("an answer to another question")));
         if (found.size() != questions) {
             throw new MalformedAnswer(found.size() + " answers to " + questions + " questions");

@@ -38,13 +38,29 @@ final class Encoding {
     }
 
     static ObjectNode prefix(String prefix) {
-        byte[] end = afterPrefix(prefix.getBytes(StandardCharsets.UTF_8));
-        return key(prefix).put("range_end", Base64.getEncoder().encodeToString(end));
+        return range(new KeyRange(prefix, prefix));
+    }
+
+    private static ObjectNode range(KeyRange range) {
+        byte[] end = afterPrefix(range.last().getBytes(StandardCharsets.UTF_8));
+        return key(range.first()).put("range_end", Base64.getEncoder().encodeToString(end));
     }
 
     /** Only what changed at this revision or later. */
     static ObjectNode changed(String prefix, long revision) {
-        return prefix(prefix).put("min_mod_revision", Long.toString(revision));
+        return changed(new KeyRange(prefix, prefix), revision);
+    }
+
+    /** The same as one transaction. */
+    static ObjectNode changed(List<KeyRange> ranges, long revision) {
+        ObjectNode request = JSON.objectNode();
+        ArrayNode reads = request.putArray("success");
+        ranges.forEach(range -> reads.add(named("request_range", changed(range, revision))));
+        return request;
+    }
+
+    private static ObjectNode changed(KeyRange range, long revision) {
+        return range(range).put("min_mod_revision", Long.toString(revision));
     }
 
     static ObjectNode txn(Txn txn) {

@@ -22,16 +22,20 @@ public interface Etcd {
 
     QuorumAnswer<List<KeyValue>> range(String prefix, Duration within);
 
-    /** The same for an answer that takes long to send and to read: one member may take half of the time for it. */
-    default QuorumAnswer<List<KeyValue>> longRange(String prefix, Duration within) {
-        return range(prefix, within);
+    /** Of the keys in these ranges those that changed at this revision or later, and how many there are. All is of one revision. */
+    default QuorumAnswer<Changes> changes(List<KeyRange> ranges, long since, Duration within) {
+        return range("", within).map(all -> {
+            List<KeyValue> inside = all.stream()
+                    .filter(pair -> ranges.stream().anyMatch(range -> range.holds(pair.key())))
+                    .toList();
+            return new Changes(
+                    inside.stream().filter(pair -> pair.modRevision() >= since).toList(), inside.size());
+        });
     }
 
-    /** Of the keys with this prefix those that changed at this revision or later, and how many there are. */
-    default QuorumAnswer<Changes> changes(String prefix, long since, Duration within) {
-        return range(prefix, within)
-                .map(all -> new Changes(
-                        all.stream().filter(pair -> pair.modRevision() >= since).toList(), all.size()));
+    /** All keys in these ranges, where the answer takes long to send and to read: one member may take half of the time for it. */
+    default QuorumAnswer<Changes> longRead(List<KeyRange> ranges, Duration within) {
+        return changes(ranges, 0, within);
     }
 
     QuorumAnswer<Optional<KeyValue>> get(String key, Duration within);

@@ -72,16 +72,7 @@ public class EtcdClient implements Etcd {
 
     @Override
     public QuorumAnswer<List<KeyValue>> range(String prefix, Duration within) {
-        return range(calls, prefix, within);
-    }
-
-    @Override
-    public QuorumAnswer<List<KeyValue>> longRange(String prefix, Duration within) {
-        return range(calls.givingEach(within.dividedBy(2)), prefix, within);
-    }
-
-    private static QuorumAnswer<List<KeyValue>> range(EtcdCalls by, String prefix, Duration within) {
-        return certain(by.ask(call("kv", "range", Encoding.prefix(prefix), Decoding::pairs), within));
+        return certain(calls.ask(call("kv", "range", Encoding.prefix(prefix), Decoding::pairs), within));
     }
 
     /** As {@link #range}, of the keys that changed at this revision or later. What was deleted isn't told. */
@@ -90,8 +81,19 @@ public class EtcdClient implements Etcd {
     }
 
     @Override
-    public QuorumAnswer<Changes> changes(String prefix, long since, Duration within) {
-        return certain(calls.ask(call("kv", "range", Encoding.changed(prefix, since), Decoding::changes), within));
+    public QuorumAnswer<Changes> changes(List<KeyRange> ranges, long since, Duration within) {
+        return changes(calls, ranges, since, within);
+    }
+
+    @Override
+    public QuorumAnswer<Changes> longRead(List<KeyRange> ranges, Duration within) {
+        return changes(calls.givingEach(within.dividedBy(2)), ranges, 0, within);
+    }
+
+    private static QuorumAnswer<Changes> changes(EtcdCalls by, List<KeyRange> ranges, long since, Duration within) {
+        return certain(by.ask(
+                call("kv", "txn", Encoding.changed(ranges, since), answer -> Decoding.changes(answer, ranges.size())),
+                within));
     }
 
     @Override

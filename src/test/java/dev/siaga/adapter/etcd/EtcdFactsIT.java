@@ -115,8 +115,18 @@ class EtcdFactsIT {
         Said last = quorum.txn(Txn.always(new Operation.Put("/count/2", "2", 0)));
         long revision = Decoding.revision(last.fields()).number();
 
-        Changes changes = Decoding.changes(quorum.post(0, "kv", "range", Encoding.changed("/count/", revision))
-                .fields());
+        Changes changes = Decoding.changes(
+                quorum.post(
+                                0,
+                                "kv",
+                                "txn",
+                                Encoding.changed(
+                                        List.of(
+                                                new KeyRange("/count/1", "/count/1"),
+                                                new KeyRange("/count/2", "/count/3")),
+                                        revision))
+                        .fields(),
+                2);
 
         assertEquals(
                 List.of("/count/2"),

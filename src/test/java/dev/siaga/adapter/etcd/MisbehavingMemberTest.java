@@ -179,8 +179,8 @@ class MisbehavingMemberTest {
     void aLongAnswerThatHasBegunIsWaitedForBeyondAnAttempt() {
         try (var slow = slowToFinish()) {
             assertEquals(
-                    new Answered<>(List.of(), new Revision("", 9)),
-                    client(slow.address()).longRange("/siaga/", Duration.ofMinutes(1)));
+                    new Answered<>(new Changes(List.of(), 0), new Revision("", 9)),
+                    client(slow.address()).longRead(List.of(), Duration.ofMinutes(1)));
         }
     }
 
@@ -192,7 +192,7 @@ class MisbehavingMemberTest {
             assertInstanceOf(
                     Unavailable.class,
                     assertTimeoutPreemptively(
-                            Duration.ofSeconds(20), () -> client.longRange("/siaga/", Duration.ofMinutes(10))));
+                            Duration.ofSeconds(20), () -> client.longRead(List.of(), Duration.ofMinutes(10))));
         }
     }
 
