@@ -57,7 +57,7 @@ public final class StartBenchMain {
         this.folder = folder;
     }
 
-    /** Exits with 1 when the cache brings nothing, a native operator needs too much memory, or nothing could be measured. */
+    /** Exits with 1 when nothing could be measured. */
     public static void main(String[] args) {
         Program.end(
                 () -> measure(Path.of(args[0], "start").toAbsolutePath(), Path.of(args[1]), Integer.parseInt(args[2])));
@@ -83,13 +83,13 @@ public final class StartBenchMain {
             }
         }
         double before = median(starts.get(kinds.getFirst()), Start::ready);
-        boolean met = true;
+        boolean sound = true;
         for (Kind kind : kinds) {
             Verdict verdict = verdict(kind, starts.get(kind), before);
             verdict.print("met");
-            met &= verdict.met();
+            sound &= verdict.sound();
         }
-        return met;
+        return sound;
     }
 
     private static Verdict verdict(Kind kind, List<Start> starts, double before) {
@@ -101,14 +101,14 @@ public final class StartBenchMain {
         if (kind != Kind.JVM_AOT) {
             verdict.tell("ready (s)", "ready_s", two(ready));
         } else {
-            verdict.expect("ready (s)", "ready_s", two(ready), "sooner than without the cache", ready < before);
+            verdict.aim("ready (s)", "ready_s", two(ready), "sooner than without the cache", ready < before);
         }
         double own = median(starts, Start::anonymous);
         boolean limited = kind == Kind.NATIVE;
         return verdict.tell("watches (s)", "watching_s", two(median(starts, Start::watching)))
                 .tell("cores' time until then (s)", "cpu_s", two(median(starts, Start::cpu)))
                 .tell("resident (MiB)", "rss_mib", median(starts, Start::resident))
-                .expect(
+                .aim(
                         "of it not of files (MiB)",
                         "anonymous_mib",
                         own,

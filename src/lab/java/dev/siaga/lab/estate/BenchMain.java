@@ -53,7 +53,7 @@ public final class BenchMain {
         this.contenders = contenders;
     }
 
-    /** Exits with 1 when an aim was missed, or nothing could be measured. */
+    /** Exits with 1 when an invariant was broken, or nothing could be measured. */
     public static void main(String[] args) {
         Program.end(() -> measure(
                 Path.of(args[0]).toAbsolutePath(),
@@ -196,7 +196,7 @@ public final class BenchMain {
     }
 
     private boolean report() {
-        var met = true;
+        var sound = true;
         for (BenchScenario scenario : scenarios) {
             var verdict = load.verdict(
                     scenario,
@@ -204,9 +204,9 @@ public final class BenchMain {
                     figures(scenario, "synchronous"),
                     figures(scenario, "stretched"));
             verdict.print("met");
-            met &= verdict.met();
+            sound &= verdict.sound();
         }
-        return met;
+        return sound;
     }
 
     private BenchFigures figures(BenchScenario scenario, String contender) {

@@ -40,8 +40,8 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         tellTimes(verdict, "siaga", siaga);
         tellTimes(verdict, "synchronous", synchronous);
         tellTimes(verdict, "stretched", stretched);
-        compareThroughput(verdict, "siaga", siaga, 0.75);
-        compareThroughput(verdict, "synchronous", synchronous, 0.2);
+        compareThroughput(verdict, "siaga", siaga, 0.35);
+        compareThroughput(verdict, "synchronous", synchronous, 0.15);
         losses(verdict);
         writers(verdict);
         return verdict.tell("rounds", "runs", siaga.trials().size());
@@ -60,9 +60,10 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
                 figures.throughputBack().median() / stretched.throughputBack().median();
         var what = name + " / stretched, until 90 % throughput";
         switch (scenario) {
-            case POWER_CUT -> expect(verdict, what, name + "_ratio", ratio, aimOfPowerCut);
-            case SWITCHOVER -> expect(verdict, what, name + "_ratio", ratio, 0.5);
-            case CUT_OFF, DATABASE_DEATH -> verdict.tell(what, name + "_ratio", hundredths(ratio));
+            case POWER_CUT -> aim(verdict, what, name + "_ratio", ratio, aimOfPowerCut);
+            case DATABASE_DEATH -> aim(verdict, what, name + "_ratio", ratio, 0.35);
+            case SWITCHOVER -> aim(verdict, what, name + "_ratio", ratio, 0.5);
+            case CUT_OFF -> verdict.tell(what, name + "_ratio", hundredths(ratio));
         }
     }
 
@@ -70,13 +71,13 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         var most = atMost();
         var planned = scenario == BenchScenario.SWITCHOVER;
         verdict.tell("Siaga: minimum, s", "siaga_min_s", siaga.min())
-                .expect(
+                .aim(
                         "Siaga: median, s",
                         "siaga_median_s",
                         siaga.median(),
                         planned ? "at most %.0f".formatted(SWITCHOVER_MEDIAN_SECONDS) : "",
                         !planned || siaga.median() <= SWITCHOVER_MEDIAN_SECONDS)
-                .expect(
+                .aim(
                         "Siaga: maximum, s",
                         "siaga_max_s",
                         siaga.max(),
@@ -100,15 +101,15 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         var ratio = siaga.median() / stretched.median();
         if (scenario == BenchScenario.SWITCHOVER) {
             verdict.tell("median of Siaga / stretched", "ratio", hundredths(ratio));
-            expect(
+            aim(
                     verdict,
                     "Siaga's maximum / stretched median",
                     "worst_ratio",
                     siaga.max() / stretched.median(),
                     WORST_SWITCHOVER_RATIO);
         } else {
-            expect(verdict, "median of Siaga / stretched", "ratio", ratio, RATIO);
-            expect(
+            aim(verdict, "median of Siaga / stretched", "ratio", ratio, RATIO);
+            aim(
                     verdict,
                     "the same for the client that waited longest",
                     "clients_ratio",
@@ -117,20 +118,20 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         }
     }
 
-    private static void expect(Verdict verdict, String what, String key, double ratio, double most) {
-        verdict.expect(what, key, hundredths(ratio), "at most " + most, ratio <= most);
+    private static void aim(Verdict verdict, String what, String key, double ratio, double most) {
+        verdict.aim(what, key, hundredths(ratio), "at most " + most, ratio <= most);
     }
 
     private void synchronous(Verdict verdict) {
         var ratio = synchronous.median() / stretched.median();
         var judged = scenario == BenchScenario.POWER_CUT || scenario == BenchScenario.CUT_OFF;
-        verdict.expect(
+        verdict.aim(
                         "synchronous: median, s",
                         "synchronous_median_s",
                         synchronous.median(),
                         judged ? "at most %.0f".formatted(SYNCHRONOUS_SECONDS) : "",
                         !judged || synchronous.median() <= SYNCHRONOUS_SECONDS)
-                .expect(
+                .aim(
                         "median of synchronous / stretched",
                         "synchronous_ratio",
                         hundredths(ratio),

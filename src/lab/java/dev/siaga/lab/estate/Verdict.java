@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** What a demonstration measured, what was expected of it, and the one line that a script reads. */
 public final class Verdict {
-    private record Line(String what, String measured, String expected, boolean met) {}
+    private record Line(String what, String measured, String expected, boolean met, boolean aim) {}
 
     private final Strain strain = Strain.ofMachine();
     private final String name;
@@ -25,8 +25,17 @@ public final class Verdict {
 
     /** A measurement for humans and scripts, with what was expected of it. */
     public Verdict expect(String what, String key, Object measured, String expected, boolean met) {
-        lines.add(new Line(what, text(measured), expected, met));
-        result.put(key, text(measured));
+        return add(key, new Line(what, text(measured), expected, met, false));
+    }
+
+    /** The same for a time, a ratio or a size. These depend on the machine, so a benchmark doesn't fail by them. */
+    public Verdict aim(String what, String key, Object measured, String expected, boolean met) {
+        return add(key, new Line(what, text(measured), expected, met, true));
+    }
+
+    private Verdict add(String key, Line line) {
+        lines.add(line);
+        result.put(key, line.measured());
         return this;
     }
 
@@ -49,6 +58,11 @@ public final class Verdict {
 
     public boolean met() {
         return lines.stream().allMatch(Line::met);
+    }
+
+    /** Whether all is as expected, apart from the aims. */
+    public boolean sound() {
+        return lines.stream().allMatch(line -> line.met() || line.aim());
     }
 
     /** What was not as expected, for the message of a failed test. */

@@ -55,7 +55,7 @@ public final class ScaleBenchMain {
         this.progress = progress;
     }
 
-    /** Exits with 1 when an aim was missed, or nothing could be measured. */
+    /** Exits with 1 when a permit was lost or another expectation failed, or nothing could be measured. */
     public static void main(String[] args) {
         Program.end(() -> measure(
                 Path.of(args[0]),
@@ -92,7 +92,7 @@ public final class ScaleBenchMain {
             } finally {
                 verdicts.forEach(verdict -> verdict.print("met"));
             }
-            return verdicts.stream().allMatch(Verdict::met);
+            return verdicts.stream().allMatch(Verdict::sound);
         }
     }
 
@@ -178,7 +178,7 @@ public final class ScaleBenchMain {
                         "all primaries",
                         renewed == city.size() - city.standby().size())
                 .tell("renewal late by, median, s", "late_p50_s", of(lateBy, 0.5))
-                .expect(
+                .aim(
                         "renewal late by, p99, s",
                         "late_p99_s",
                         of(lateBy, 0.99),
@@ -205,13 +205,13 @@ public final class ScaleBenchMain {
         return new Verdict("scale-cost")
                 .tell("estates whose permit was renewed", "renewed", rest.renewed())
                 .tell("operator: cores", "operator_cores", hundredths(rates.operatorCores()))
-                .expect(
+                .aim(
                         "operator: thousandths of a core for each estate",
                         "estate_millicores",
                         hundredths(rates.operatorCores() * 1000 / guarded),
                         "at most " + MOST_MILLICORES,
                         rates.operatorCores() * 1000 <= MOST_MILLICORES * guarded)
-                .expect(
+                .aim(
                         "requests for each estate, a second",
                         "estate_requests_per_s",
                         hundredths(rates.requests() / guarded),

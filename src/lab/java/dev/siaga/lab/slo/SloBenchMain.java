@@ -44,7 +44,7 @@ public final class SloBenchMain {
         this.progress = progress;
     }
 
-    /** Exits with 1 when an aim was missed, or nothing could be measured. */
+    /** Exits with 1 when an expectation failed, or nothing could be measured. */
     public static void main(String[] args) {
         Program.end(() -> measure(Path.of(args[0]), Integer.parseInt(args[1])));
     }
@@ -68,7 +68,7 @@ public final class SloBenchMain {
         var crossed = cross();
         var verdicts = List.of(applied, steady, restarted, crossed);
         verdicts.forEach(verdict -> verdict.print("met"));
-        return verdicts.stream().allMatch(Verdict::met);
+        return verdicts.stream().allMatch(Verdict::sound);
     }
 
     private Verdict apply() throws Exception {

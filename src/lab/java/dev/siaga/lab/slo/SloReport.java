@@ -91,7 +91,7 @@ final class SloReport {
         var tail = spread.percentile(PERCENT);
         return verdict.tell("crossing to Incident: minimum, s", "delay_min_s", spread.min())
                 .tell("crossing to Incident: median, s", "delay_median_s", spread.median())
-                .expect(
+                .aim(
                         "crossing to Incident: 99th percentile, s",
                         "delay_p99_s",
                         tail,

@@ -92,13 +92,13 @@ class BenchFiguresTest {
     @Test
     void under_load_the_time_until_the_throughput_is_back_is_compared() {
         var cut = BenchScenario.POWER_CUT;
-        assertTrue(new BenchReport(cut, powerCut(15), powerCut(4), powerCut(20))
+        assertTrue(new BenchReport(cut, powerCut(7), powerCut(3), powerCut(20))
                 .underLoad(100)
                 .met());
-        assertFalse(new BenchReport(cut, powerCut(16), powerCut(4), powerCut(20))
+        assertFalse(new BenchReport(cut, powerCut(8), powerCut(3), powerCut(20))
                 .underLoad(100)
                 .met());
-        assertFalse(new BenchReport(cut, powerCut(15), powerCut(5), powerCut(20))
+        assertFalse(new BenchReport(cut, powerCut(7), powerCut(4), powerCut(20))
                 .underLoad(100)
                 .met());
     }
@@ -106,6 +106,13 @@ class BenchFiguresTest {
     @Test
     void two_writers_at_once_fail_whatever_else_is_met() {
         assertFalse(switchover(trial(2, 2, 0, 1)).met());
+    }
+
+    @Test
+    void only_a_broken_invariant_fails_the_benchmark() {
+        assertTrue(switchover(trial(9, 9, 0, 0)).sound());
+        assertFalse(switchover(trial(2, 2, 0, 1)).sound());
+        assertFalse(switchover(trial(2, 2, 1, 0)).sound());
     }
 
     private static Verdict besideFifteenSeconds(BenchScenario fault, BenchTrial siaga) {
