@@ -288,9 +288,9 @@ spec:
                     \ >= duration('3s')"
               paused:
                 default: false
-                description: "True pauses failovers and switchovers: what would have\
-                  \ been done is shown in status and as an Event. Leases go on being\
-                  \ renewed, so the primary keeps working."
+                description: "True pauses failovers, switchovers, rewinds and deletions:\
+                  \ what would have been done is shown in status and as an Event.\
+                  \ Leases go on being renewed, so the primary keeps working."
                 type: "boolean"
               placement:
                 default: {}

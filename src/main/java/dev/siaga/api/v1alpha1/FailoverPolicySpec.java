@@ -174,7 +174,7 @@ public record FailoverPolicySpec(
 
         @Default("false")
         @JsonPropertyDescription(
-                "True pauses failovers and switchovers: what would have been done is shown in status and as an Event. Leases go on being renewed, so the primary keeps working.")
+                "True pauses failovers, switchovers, rewinds and deletions: what would have been done is shown in status and as an Event. Leases go on being renewed, so the primary keeps working.")
         Boolean paused,
 
         @JsonPropertyDescription("A request for a switchover. Each id is carried out once.")
