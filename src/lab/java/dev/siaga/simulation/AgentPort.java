@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
 
-/** How an operator reaches the agents of its city. Dirty pages and logical consumers aren't simulated. */
+/** How an operator reaches the agents of its city. Dirty pages, connections and logical consumers aren't simulated. */
 final class AgentPort extends AgentClient {
     private final SimCity city;
 
@@ -28,6 +28,11 @@ final class AgentPort extends AgentClient {
 
     @Override
     public void checkpoint(Pod pod, Duration timeout) throws IOException {
+        database(pod);
+    }
+
+    @Override
+    public void freeConnections(Pod pod) throws IOException {
         database(pod);
     }
 

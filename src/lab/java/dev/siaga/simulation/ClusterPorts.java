@@ -17,6 +17,7 @@ import dev.siaga.engine.Engine;
 import dev.siaga.engine.GuardReports;
 import dev.siaga.engine.LostLists;
 import dev.siaga.engine.SwitchoverCheckpoint;
+import dev.siaga.engine.WaitingCommits;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Discard;
@@ -57,7 +58,8 @@ final class ClusterPorts {
                 // The simulated instances report no copies.
                 new ClusterRewinds(
                         clusters, instances, poller, cloning, agents, new GuardReports(null), new LostLists(null)),
-                new SwitchoverCheckpoint(agents, threads));
+                new SwitchoverCheckpoint(agents, threads),
+                new WaitingCommits(agents));
     }
 
     private static ClusterOperator operator(SimCity city) {

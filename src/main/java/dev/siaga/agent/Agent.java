@@ -197,6 +197,7 @@ public final class Agent {
                 case "GET /database" -> answer.set("database", postgres.statusOrStall());
                 case "POST /checkpoint" -> postgres.checkpoint();
                 case "POST /end-consumers" -> postgres.endConsumers();
+                case "POST /free-connections" -> postgres.freeConnections();
                 case "GET /slots" -> answer.set("slots", slots.report());
                 case "GET /inspection" -> answer.set("facts", inspection.report());
                 case "POST /drop-copied-slots" -> slots.dropInherited(true);

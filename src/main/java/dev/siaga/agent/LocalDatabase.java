@@ -33,6 +33,13 @@ final class LocalDatabase {
               END LOOP;
             END $$""".formatted(AgentStatus.ENDS_CONSUMERS_FOR.toSeconds());
 
+    /** Unlike a cancel, this tells no client that its commit has succeeded. */
+    private static final String FREE_CONNECTIONS = """
+            WITH clients AS (SELECT pid, wait_event FROM pg_stat_activity WHERE backend_type = 'client backend')
+            SELECT count(pg_terminate_backend(pid)) FROM clients WHERE wait_event = 'SyncRep'
+              AND (SELECT count(*) FROM clients) + 3 >= current_setting('max_connections')::int
+                - (SELECT sum(setting::int) FROM pg_settings WHERE name LIKE '%reserved_connections')""";
+
     private final Path socket;
     private final StallWatch stalls;
     private final SharedQuery<ObjectNode> queries;
@@ -94,6 +101,12 @@ final class LocalDatabase {
     void checkpoint() throws IOException {
         try (var session = new LocalSession(socket, false)) {
             session.ask("CHECKPOINT");
+        }
+    }
+
+    void freeConnections() throws IOException {
+        try (var session = new LocalSession(socket, false)) {
+            session.ask(FREE_CONNECTIONS);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.siaga.adapter.cloudnativepg.ClusterState;
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Order;
 import dev.siaga.engine.SwitchoverCheckpoint;
+import dev.siaga.engine.WaitingCommits;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.EstateTimer;
 import dev.siaga.estate.LocalCity;
@@ -45,7 +46,8 @@ public class CloudNativePgEngine implements Engine {
             ClusterPoller poller,
             ClusterCloning cloning,
             ClusterRewinds rewinds,
-            SwitchoverCheckpoint checkpoint) {
+            SwitchoverCheckpoint checkpoint,
+            WaitingCommits waiting) {
         this.clusters = clusters;
         this.instances = instances;
         this.poller = poller;
@@ -56,6 +58,7 @@ public class CloudNativePgEngine implements Engine {
         this.checks = List.of(
                 new Check("asking whether the Cluster can be changed", check::due, check::attempt),
                 new Check("reading where the Cluster archives", archive::isDue, this::readArchive),
+                waiting.check(instances::pods),
                 new Check("fetching the lost transactions", rewinds::publishingDue, rewinds::publishLists));
     }
 

@@ -6,6 +6,7 @@ import dev.siaga.adapter.wire.Validity;
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.GuardReports;
 import dev.siaga.engine.Order;
+import dev.siaga.engine.WaitingCommits;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.estate.TrafficPlan.Check;
@@ -54,7 +55,8 @@ public class PatroniEngine implements Engine {
             WriteAccessCheck access,
             PrimaryPoll primary,
             LogicalConsumers consumers,
-            AgentPoll agents) {
+            AgentPoll agents,
+            WaitingCommits waiting) {
         this.patroni = patroni;
         this.members = members;
         this.notes = notes;
@@ -65,6 +67,7 @@ public class PatroniEngine implements Engine {
         this.checks = List.of(
                 new Check("asking whether Patroni takes changes", access::due, access::attempt),
                 orders.pausingRewinds(),
+                waiting.check(city -> members.pods(city)),
                 new Check(POLLING_PRIMARY, primary::due, primary::poll),
                 new Check("looking for logical consumers", consumers::due, consumers::poll),
                 new Check(POLLING_AGENTS, agents::due, agents::poll));

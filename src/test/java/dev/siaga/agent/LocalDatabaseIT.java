@@ -4,6 +4,8 @@ import static dev.siaga.agent.LaunchedPostgres.SOON;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.agent.DatabaseStatus;
@@ -21,10 +23,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +88,46 @@ class LocalDatabaseIT {
 
             await().atMost(SOON).until(() -> consumer.connections() > 3);
         }
+    }
+
+    @Test
+    void waiting_commits_are_ended_only_when_connections_run_out_and_none_is_acknowledged() throws Exception {
+        execute("ALTER SYSTEM SET max_connections = 14");
+        execute("ALTER SYSTEM SET synchronous_standby_names = 'bandung'");
+        assertEquals(0, server.run("pg_ctl", "stop", "-D", server.data.toString()), server::log);
+        server.start();
+        await().atMost(SOON).ignoreExceptions().until(() -> status().position().bytes() > 0);
+        List<Future<?>> commits = new ArrayList<>(List.of(waitingCommit(0)));
+
+        database.freeConnections();
+        for (int i = 1; i < 7; i++) {
+            commits.add(waitingCommit(i));
+        }
+        database.freeConnections();
+
+        for (Future<?> commit : commits) {
+            var ended = assertThrows(ExecutionException.class, () -> commit.get(SOON.toSeconds(), TimeUnit.SECONDS));
+            assertInstanceOf(SQLException.class, ended.getCause());
+        }
+    }
+
+    /** Returns when it waits beside the earlier ones. */
+    private Future<?> waitingCommit(int earlier) throws SQLException {
+        var commit = new FutureTask<>(() -> {
+            execute("CREATE TABLE waits_%d ()".formatted(earlier));
+            return null;
+        });
+        Thread.ofVirtual().start(commit);
+        try (Connection session = server.connect();
+                Statement statement = session.createStatement()) {
+            await().atMost(SOON).until(() -> {
+                try (var row =
+                        statement.executeQuery("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")) {
+                    return row.next() && row.getInt(1) == earlier + 1;
+                }
+            });
+        }
+        return commit;
     }
 
     @Test

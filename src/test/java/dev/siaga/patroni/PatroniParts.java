@@ -5,6 +5,7 @@ import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.engine.Engine;
 import dev.siaga.engine.Engines;
 import dev.siaga.engine.SwitchoverCheckpoint;
+import dev.siaga.engine.WaitingCommits;
 import dev.siaga.quorum.Moves;
 import java.util.concurrent.Executor;
 
@@ -52,6 +53,7 @@ public final class PatroniParts {
                 new WriteAccessCheck(null, null, members, resources),
                 new PrimaryPoll(members, agents, threads),
                 consumers,
-                new AgentPoll(members, agents, threads));
+                new AgentPoll(members, agents, threads),
+                new WaitingCommits(agents));
     }
 }

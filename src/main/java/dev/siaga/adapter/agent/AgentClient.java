@@ -68,6 +68,11 @@ public class AgentClient {
         send(pod, AgentApi::post, "/end-consumers", TIMEOUT);
     }
 
+    /** If PostgreSQL has hardly a connection left, the agent ends the sessions whose commits wait for a standby. */
+    public void freeConnections(Pod pod) throws IOException {
+        send(pod, AgentApi::post, "/free-connections", TIMEOUT);
+    }
+
     public SlotReport slots(Pod pod) throws IOException {
         return ask(
                 pod,

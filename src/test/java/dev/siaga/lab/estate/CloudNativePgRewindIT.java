@@ -84,11 +84,6 @@ class CloudNativePgRewindIT extends FaultScenario {
     @Order(3)
     @Fault("cloudnativepg-rewind-synchronous")
     void commits_wait_for_no_city_until_the_old_primary_is_rewound() throws Exception {
-        // As the manual advises: each commit that waits keeps its connection, and pg_rewind needs one.
-        Superuser.run(
-                running().estate().awaitPrimary(),
-                "postgres",
-                "ALTER ROLE %s CONNECTION LIMIT 30".formatted(Estate.USER));
         patchPolicy("{\"onReplicasLost\": \"Wait\"}");
         running().commitsWait(true);
         var data = dataOf(old());

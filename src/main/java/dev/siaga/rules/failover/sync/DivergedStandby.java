@@ -40,6 +40,19 @@ public final class DivergedStandby {
                 : Optional.empty();
     }
 
+    /** Whether this city's commits can't go on before a city that was left out, and follows now, is rewound. */
+    public static boolean commitsAwaitRewind(Snapshot s) {
+        return !s.estate().paused()
+                && !s.estate().dryRun()
+                && s.streams().fewerThanNeeded().isPositive()
+                && s.quorum() instanceof Reachable q
+                && q.holdersRecord().stream()
+                        .anyMatch(record -> q.heartbeats().values().stream()
+                                .anyMatch(city -> record.syncStandbys().out(city.city())
+                                        && city.permitEpoch() == record.epoch()
+                                        && city.timeline() != record.timeline()));
+    }
+
     /** A primary city that chooses no synchronous standbys would never answer. No failover relies on its commits. */
     private static boolean mayCountThisCity(Snapshot s, Reachable q, EpochRecord record) {
         SyncStandbySet set = record.syncStandbys();
