@@ -15,9 +15,10 @@ public record Pgbench(Path program) {
 
     private static final Duration RESTART_AFTER = Duration.ofMillis(500);
 
-    /** Creates its tables, with 200,000 accounts. */
-    public void initialize(String address) {
-        Command.run(List.of(program.toString(), "--initialize", "--init-steps=dtGvp", "--scale=2", url(address)));
+    /** Creates its tables, with 100,000 accounts for each unit of the scale. */
+    public void initialize(String address, int scale) {
+        Command.run(
+                List.of(program.toString(), "--initialize", "--init-steps=dtgvp", "--scale=" + scale, url(address)));
     }
 
     /** Runs until this process is killed. pgbench ends when its connections break, so it is started again. */

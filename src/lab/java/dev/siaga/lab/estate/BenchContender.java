@@ -9,7 +9,7 @@ import java.util.List;
 /** One of the estates that are measured against each other: how it is put under load, moved by hand and waited for. */
 sealed interface BenchContender {
     /** A returning city may have to be cloned anew on a busy machine. */
-    Duration TO_SETTLE = Duration.ofSeconds(180);
+    Duration TO_SETTLE = Duration.ofMinutes(8);
 
     /** In each city. */
     int ROWS_PER_SECOND = 25;
@@ -84,7 +84,12 @@ sealed interface BenchContender {
 
         @Override
         public City settle() {
-            return running.settle();
+            running.undoFaults();
+            running.until("the estate to be whole", TO_SETTLE, () -> {
+                Thread.sleep(Duration.ofSeconds(1)); // each question costs a Patroni CPU time
+                return running.settled().isPresent();
+            });
+            return running.awaitSettled();
         }
     }
 

@@ -38,6 +38,10 @@ record BenchFigures(BenchScenario scenario, List<BenchTrial> trials) {
         return spread(BenchTrial::reducedThroughput);
     }
 
+    double medianRejoin() {
+        return spread(BenchTrial::rejoin).median();
+    }
+
     /** Over all trials. */
     long lostRows() {
         return trials.stream().mapToLong(BenchTrial::lostRows).sum();

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /**
  * {@code make bench-failover}: every fault on Siaga's estate, whose commits wait for other cities or don't, and on a Patroni cluster stretched over the same three
  * cities, in turns, so many rounds. Both stand all the time; only the one that is measured has clients. Arguments: run folder, rounds,
- * the load, pgbench's rate (0: find it), and which scenarios to play if not all.
+ * the load, pgbench's rate (0: find it), the size, and which scenarios to play if not all.
  */
 public final class BenchMain {
     private static final Duration PATIENCE = Duration.ofSeconds(150);
@@ -38,6 +38,7 @@ public final class BenchMain {
     private final List<BenchScenario> scenarios;
     private final List<BenchContender> contenders;
     private final BenchLoad load;
+    private final BenchSize size;
     private final Map<Series, List<BenchTrial>> trials = new HashMap<>();
 
     private BenchMain(
@@ -45,7 +46,9 @@ public final class BenchMain {
             Progress progress,
             List<BenchScenario> scenarios,
             List<BenchContender> contenders,
-            BenchLoad load) {
+            BenchLoad load,
+            BenchSize size) {
+        this.size = size;
         this.load = load;
         this.run = run;
         this.progress = progress;
@@ -60,7 +63,8 @@ public final class BenchMain {
                 Integer.parseInt(args[1]),
                 usesPgbench(args[2]),
                 Integer.parseInt(args[3]),
-                BenchScenario.named(List.of(args).subList(4, args.length))));
+                BenchSize.named(args[4]),
+                BenchScenario.named(List.of(args).subList(5, args.length))));
     }
 
     private static boolean usesPgbench(String load) {
@@ -71,8 +75,12 @@ public final class BenchMain {
         };
     }
 
-    private static boolean measure(Path run, int rounds, boolean pgbench, int rate, List<BenchScenario> scenarios)
+    private static boolean measure(
+            Path run, int rounds, boolean pgbench, int rate, BenchSize size, List<BenchScenario> scenarios)
             throws Exception {
+        if (size == BenchSize.LARGE && !pgbench) {
+            throw new IllegalArgumentException("SIZE=large needs LOAD=pgbench");
+        }
         var progress = Progress.printing();
         Strain.ofMachine(); // it samples from the first call on
         // Patroni alone has no user there, and shares the quorum. One operator in each city: elsewhere its replicas
@@ -85,7 +93,7 @@ public final class BenchMain {
             var synchronous = new BenchContender.Siaga(running, true);
             var patroni = new BenchContender.Stretched(running, stretched, false);
             BenchLoad load = new BenchLoad.Light();
-            var setup = new PgbenchSetup(run, progress);
+            var setup = new PgbenchSetup(run, size, progress);
             if (pgbench) {
                 setup.prepare(asynchronous);
                 setup.prepare(patroni);
@@ -94,7 +102,8 @@ public final class BenchMain {
             if (pgbench) {
                 load = new BenchLoad.Heavy(rate > 0 ? rate : setup.highestRate(synchronous));
             }
-            var bench = new BenchMain(run, progress, scenarios, List.of(asynchronous, synchronous, patroni), load);
+            var bench =
+                    new BenchMain(run, progress, scenarios, List.of(asynchronous, synchronous, patroni), load, size);
             bench.rounds(rounds);
             if (!pgbench) {
                 new CommitCosts(run, progress)
@@ -129,6 +138,7 @@ public final class BenchMain {
 
     private BenchTrial trial(BenchScenario scenario, BenchContender contender, int round) throws Exception {
         contenders.forEach(BenchContender::settle);
+        KeptCopies.remove(contender.databases().lab());
         contender.begin();
         var primary = contender.settle();
         var other = RunningEstate.except(primary).get(round % 2);
@@ -137,6 +147,7 @@ public final class BenchMain {
         try (var judges = load.start(contender, scenario, folder);
                 var _ = new Narrator(contender.databases(), progress)) {
             awaitJournals("some load", judges, City.ALL, journal -> journal.acknowledged() >= ROWS_BEFORE_THE_FAULT);
+            size.burst(contender.databases().awaitPrimary());
             progress.say("  FAULT: " + scenario.title() + " of " + primary);
             long errorsBefore = judges.clientErrors();
             var fault = Instant.now();
@@ -157,6 +168,7 @@ public final class BenchMain {
                     .until(() ->
                             BenchTrial.throughput(judges, clients).outage(fault).isPresent());
             distance.ifPresent(Distance::close);
+            var undone = Instant.now();
             scenario.undo(contender, primary);
             contender.settle();
             var healed = Instant.now();
@@ -173,7 +185,8 @@ public final class BenchMain {
                     fault,
                     clients,
                     Collections.min(recoveries.values()),
-                    judges.clientErrors() - errorsBefore);
+                    judges.clientErrors() - errorsBefore,
+                    Duration.between(undone, healed));
         }
     }
 

@@ -52,6 +52,10 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         verdict.tell(name + ": no writes, median, s", name + "_median_s", figures.median())
                 .tell(name + ": until 90 % throughput, median, s", name + "_throughput_s", back.median())
                 .tell(name + ": the same at most, s", name + "_throughput_max_s", back.max())
+                .tell(
+                        name + ": until the old primary streams again, median, s",
+                        name + "_rejoin_s",
+                        figures.medianRejoin())
                 .tell(name + ": errors of clients", name + "_errors", figures.clientErrors());
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
  * @param lostRows acknowledged rows, of clients in any city, that the primary didn't hold once the estate was whole again
  * @param dualWriterMillis how long two cities accepted writes at once
  * @param blindMillis the longest that any city's probe tried nothing
+ * @param rejoin from the end of the fault until the old primary's city streamed again
  */
 record BenchTrial(
         Duration firstWrite,
@@ -26,7 +27,8 @@ record BenchTrial(
         long lostRows,
         long dualWriterMillis,
         long blindMillis,
-        long clientErrors) {
+        long clientErrors,
+        Duration rejoin) {
     /** Reads the books of an estate that is whole again, {@code clients} being the cities whose clients count. */
     static BenchTrial read(
             Judges judges,
@@ -34,7 +36,8 @@ record BenchTrial(
             Instant fault,
             List<City> clients,
             Duration firstWrite,
-            long clientErrors)
+            long clientErrors,
+            Duration rejoin)
             throws SQLException {
         var journals = clients.stream().map(judges::journal).toList();
         var probe = judges.probe();
@@ -51,12 +54,13 @@ record BenchTrial(
                         .mapToLong(city -> probe.blindMillis(city.name()))
                         .max()
                         .orElseThrow(),
-                clientErrors);
+                clientErrors,
+                rejoin);
     }
 
     /** One line for scripts. */
     String line() {
-        return "first_write_s=%.1f longest_outage_s=%.1f throughput_back_s=%.1f lost_rows=%d dual_writer_ms=%d blind_ms=%d client_errors=%d"
+        return "first_write_s=%.1f longest_outage_s=%.1f throughput_back_s=%.1f lost_rows=%d dual_writer_ms=%d blind_ms=%d client_errors=%d rejoin_s=%d"
                 .formatted(
                         firstWrite.toMillis() / 1000.0,
                         longestOutage.toMillis() / 1000.0,
@@ -64,7 +68,8 @@ record BenchTrial(
                         lostRows,
                         dualWriterMillis,
                         blindMillis,
-                        clientErrors);
+                        clientErrors,
+                        rejoin.toSeconds());
     }
 
     static Throughput throughput(Judges judges, List<City> clients) {

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Prepares the estates for pgbench, and finds the highest steady rate that leaves a third of the CPU idle. */
-record PgbenchSetup(Path run, Progress progress) {
+record PgbenchSetup(Path run, BenchSize size, Progress progress) {
     private static final String PARAMETERS = """
             {"postgresql": {"parameters": {"max_connections": 100, "archive_mode": "on",
              "archive_command": "mkdir -p ../archive && gzip -1 <%p >../archive/%f.gz"}}}""";
@@ -32,9 +32,16 @@ record PgbenchSetup(Path run, Progress progress) {
     void prepare(BenchContender contender) throws Exception {
         var databases = contender.databases();
         contender.settle();
+        configure(databases, size.configuration());
+        // Before the archive and fsync, which would only make this slower.
+        pgbench(databases).initialize(databases.awaitPrimary().address(), size.scale());
+        awaitReplay(contender);
         var primary = databases.awaitPrimary();
+        configure(databases, PARAMETERS);
         for (City city : City.ALL) {
-            PatroniRest.configure(databases.members(city).getFirst(), PARAMETERS);
+            for (DatabaseMember member : databases.members(city)) {
+                size.configure(member);
+            }
         }
         // A standby needs as many connections as its primary, so the primary comes last.
         City.ALL.stream()
@@ -45,8 +52,26 @@ record PgbenchSetup(Path run, Progress progress) {
                 .forEach(PgbenchSetup::restart);
         restart(primary);
         contender.settle();
-        pgbench(databases).initialize(databases.awaitPrimary().address());
         progress.say("%s: a WAL archive and pgbench's tables are ready".formatted(contender.name()));
+    }
+
+    private static void configure(Databases databases, String change) throws IOException, InterruptedException {
+        for (City city : City.ALL) {
+            PatroniRest.configure(databases.members(city).getFirst(), change);
+        }
+    }
+
+    private static void awaitReplay(BenchContender contender) throws SQLException {
+        contender.settle();
+        var databases = contender.databases();
+        String replayed = "SELECT coalesce(pg_last_wal_replay_lsn() >= '%s' OR NOT pg_is_in_recovery(), true)"
+                .formatted(Superuser.ask(databases.awaitPrimary(), "SELECT pg_current_wal_lsn()"));
+        City.ALL.stream()
+                .flatMap(city -> databases.members(city).stream())
+                .forEach(member -> Patience.until(
+                        member.pod() + " to have pgbench's tables",
+                        Duration.ofMinutes(5),
+                        () -> Superuser.ask(member, replayed).equals("t")));
     }
 
     static void restart(DatabaseMember member) {

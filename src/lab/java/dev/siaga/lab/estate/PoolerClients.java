@@ -31,7 +31,7 @@ final class PoolerClients {
         this.running = running;
         this.lab = running.lab();
         Pgbench pgbench = PgbenchSetup.pgbench(running.estate());
-        pgbench.initialize(running.estate().awaitPrimary().address());
+        pgbench.initialize(running.estate().awaitPrimary().address(), BenchSize.SMALL.scale());
         for (City city : lab.everyCity()) {
             start(city, pgbench, pooler.address(city));
         }

@@ -152,6 +152,7 @@ class BenchFiguresTest {
                 lost,
                 dual,
                 200,
-                0);
+                0,
+                Duration.ZERO);
     }
 }
