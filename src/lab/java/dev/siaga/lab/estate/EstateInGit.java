@@ -66,7 +66,8 @@ final class EstateInGit implements AutoCloseable {
         add(Part.SIAGA);
         lab.quorum().giveUsers(OperatorInstall.POLICY_NAME);
         awaitReady(Part.SIAGA);
-        // The Namespace existed before, for the quorum's Secret. Flux takes its fields over only at the second reconciliation.
+        // The Namespace existed before, for the quorum's Secret. Flux takes its fields over only at the second
+        // reconciliation.
         lab.everyCity().forEach(city -> flux.reconcile(Part.SIAGA.in(city)));
         add(Part.ESTATE);
         OperatorInstall.awaitAdoption(lab, progress);
