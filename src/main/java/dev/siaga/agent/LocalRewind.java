@@ -3,7 +3,7 @@ package dev.siaga.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.agent.GuardReport;
 import dev.siaga.adapter.wire.Fields;
 import dev.siaga.adapter.wire.MalformedAnswer;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.siaga.city;
 
 import dev.siaga.adapter.agent.AgentStatus;
-import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.agent.GuardReport;
 import dev.siaga.adapter.patroni.MemberRecord;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;

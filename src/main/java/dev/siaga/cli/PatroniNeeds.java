@@ -3,7 +3,7 @@ package dev.siaga.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.patroni.GuardSettings;
 import dev.siaga.adapter.patroni.Upkeep;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.rules.failover.model.Timing;
@@ -38,7 +38,7 @@ record PatroniNeeds(Set<String> slots, Optional<Stream> stream, Optional<Timing.
         if (!settings.logsHints()) {
             change.withObject(PARAMETERS).put("wal_log_hints", "on");
         }
-        if (GuardReport.deletesUnguarded(bytes)) {
+        if (GuardSettings.deletesUnguarded(bytes)) {
             change.withObject("/postgresql").put("remove_data_directory_on_diverged_timelines", false);
         }
         // A slot that nobody reads would hold the primary's WAL for as long as the dry run lasts.

@@ -1,7 +1,7 @@
 package dev.siaga.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.patroni.GuardSettings;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.PatroniConfig;
 import dev.siaga.adapter.patroni.PatroniFence;
@@ -81,7 +81,7 @@ final class PatroniObjects {
 
     /** Patroni deletes after a failed rewind by either setting. */
     private static Facts.FailedRewind failedRewind(String json, JsonNode postgresql) {
-        if (GuardReport.deletesUnguarded(json.getBytes(StandardCharsets.UTF_8))) {
+        if (GuardSettings.deletesUnguarded(json.getBytes(StandardCharsets.UTF_8))) {
             return Facts.FailedRewind.UNGUARDED;
         }
         if (!on(postgresql.path("remove_data_directory_on_rewind_failure"))) {

@@ -1,8 +1,9 @@
 package dev.siaga.cli;
 
 import dev.siaga.adapter.agent.AgentClient;
+import dev.siaga.adapter.agent.GuardReport;
 import dev.siaga.adapter.agent.GuardScripts;
-import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.patroni.GuardSettings;
 import dev.siaga.cli.doctor.Facts;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.patroni.PatroniStore;
@@ -44,7 +45,7 @@ final class ShippedGuards {
         List<Pod> pods = new PatroniObjects(cluster, city).members();
         boolean configured = PatroniStore.configuration(city.scope(), cluster::find)
                         .map(object -> object.getMetadata().getAnnotations().get("config"))
-                        .filter(config -> GuardReport.configured(config.getBytes(StandardCharsets.UTF_8)))
+                        .filter(config -> GuardSettings.configured(config.getBytes(StandardCharsets.UTF_8)))
                         .isPresent()
                 || AgentClient.haveAgents(pods);
         boolean outdated = cluster.find(ConfigMap.class, CONFIG_MAP)

@@ -2,8 +2,8 @@ package dev.siaga.cloudnativepg;
 
 import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.adapter.agent.AgentStatus;
+import dev.siaga.adapter.agent.GuardReport;
 import dev.siaga.adapter.agent.RewindStatus;
-import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.engine.GuardReports;
 import dev.siaga.engine.LostLists;
 import dev.siaga.estate.EstateState;

@@ -1,7 +1,7 @@
 package dev.siaga.engine;
 
-import dev.siaga.adapter.patroni.GuardReport;
-import dev.siaga.adapter.patroni.GuardReport.WalCopy;
+import dev.siaga.adapter.agent.GuardReport;
+import dev.siaga.adapter.agent.GuardReport.WalCopy;
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.estate.EstateState;
 import dev.siaga.quorum.Moves;

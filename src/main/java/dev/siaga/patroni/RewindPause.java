@@ -1,7 +1,7 @@
 package dev.siaga.patroni;
 
 import dev.siaga.adapter.patroni.ConfigPatch;
-import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.patroni.GuardSettings;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.EstateTimer;
 import dev.siaga.estate.PerEstate;
@@ -44,7 +44,7 @@ final class RewindPause {
         found.of(estate).set(Optional.empty());
         retry.dueIn(estate, AFTER_A_CHANGE);
         recheck.dueIn(estate, IN_A_PAUSE);
-        if (notes.configuration(estate.local()).filter(GuardReport::paused).isPresent() == paused) {
+        if (notes.configuration(estate.local()).filter(GuardSettings::paused).isPresent() == paused) {
             found.of(estate).set(Optional.of(paused));
             retry.dueIn(estate, Duration.ZERO);
         } else {

@@ -1,7 +1,8 @@
 package dev.siaga.patroni;
 
 import dev.siaga.adapter.agent.AgentClient;
-import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.agent.GuardReport;
+import dev.siaga.adapter.patroni.GuardSettings;
 import dev.siaga.adapter.patroni.MemberRecord;
 import dev.siaga.adapter.patroni.Retention;
 import dev.siaga.engine.RewindCopies;
@@ -75,12 +76,12 @@ public class StorageInspector {
     private Copy guarded(LocalCity city, List<Pod> pods) {
         Optional<byte[]> config = notes.configuration(city);
         // The agent's patch names the script in the Pod itself.
-        if (config.filter(known -> GuardReport.configured(known) || AgentClient.haveAgents(pods))
+        if (config.filter(known -> GuardSettings.configured(known) || AgentClient.haveAgents(pods))
                 .isEmpty()) {
             return new Copy.Impossible(
                     "postgresql.bin_name.pg_rewind in Patroni's dynamic configuration isn't guard-rewind.sh. kubectl siaga doctor says how to install the guard scripts");
         }
-        if (GuardReport.deletesUnguarded(config.get())) {
+        if (GuardSettings.deletesUnguarded(config.get())) {
             return new Copy.Impossible(
                     "Patroni may delete the data without running the guard scripts. Remove postgresql.remove_data_directory_on_diverged_timelines from its dynamic configuration");
         }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.siaga.adapter.patroni.GuardReport;
+import dev.siaga.adapter.agent.GuardReport;
 import dev.siaga.adapter.patroni.Maker;
 import dev.siaga.api.v1alpha1.KeptCopy;
 import dev.siaga.engine.VolumeCopies;

@@ -1,6 +1,5 @@
 package dev.siaga.adapter.agent;
 
-import dev.siaga.adapter.patroni.GuardReport;
 import dev.siaga.adapter.wire.Fields;
 import java.util.HashMap;
 import java.util.Map;

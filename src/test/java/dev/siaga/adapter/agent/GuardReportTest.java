@@ -1,4 +1,4 @@
-package dev.siaga.adapter.patroni;
+package dev.siaga.adapter.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
