@@ -22,4 +22,14 @@ class DivergedStandbyTest {
                 List.of(585L),
                 Histories.faults("CITY_CUT_OFF POWER_CUT CONTAINER_CRASH SWITCHOVER CITY_UNHEARD REPLICATION_CUT"));
     }
+
+    @Test
+    void a_removed_city_waits_while_the_new_primary_may_still_count_it() {
+        Histories.hold(
+                3,
+                Estate.Commits.WAIT,
+                List.of(637L),
+                Histories.faults(
+                        "CITIES_CHANGED POWER_CUT CITY_CUT_OFF LINK_CUT REPLICATION_CUT QUORUM_SET_BACK QUORUM_WIPED SWITCHOVER OPERATOR_CRASH REPLICATION_STALL CITIES_CHANGED POWER_CUT"));
+    }
 }

@@ -53,10 +53,11 @@ public final class DivergedStandby {
                                         && city.timeline() != record.timeline()));
     }
 
-    /** A primary city that chooses no synchronous standbys would never answer. No failover relies on its commits. */
+    /** A primary city that chooses no synchronous standbys would never answer. A removed city may be counted for a while. */
     private static boolean mayCountThisCity(Snapshot s, Reachable q, EpochRecord record) {
         SyncStandbySet set = record.syncStandbys();
         return s.estate().commits().synchronous()
+                && (s.estate().cities().contains(s.self()) || set.citiesChanged())
                 && set.leader(record.city()).isPresent()
                 && set.notWaiting().isEmpty()
                 && !set.members().containsKey(s.self())

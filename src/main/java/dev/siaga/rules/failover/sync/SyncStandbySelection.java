@@ -19,6 +19,7 @@ import dev.siaga.rules.words.City;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -190,7 +191,7 @@ public final class SyncStandbySelection {
         if (there.size() >= needed(s)) {
             return there;
         }
-        boolean mustChange = serves && s.otherCities().anyMatch(city -> diverged(q, city));
+        boolean mustChange = serves && q.heartbeats().keySet().stream().anyMatch(city -> diverged(q, city));
         return Stream.concat(
                         all.stream(),
                         IntStream.range(all.size(), mustChange ? needed(s) : 0).mapToObj(n -> NOBODY + "-" + (n + 1)))
@@ -270,12 +271,15 @@ public final class SyncStandbySelection {
                 && counted.stream()
                         .allMatch(city ->
                                 reached(q, record, city, s.streams().settled().get()));
+        Predicate<City> away = city ->
+                named(q, known, city).filter(s.streams().lately()::contains).isEmpty();
         for (City city : s.otherCities().filter(city -> !counted.contains(city)).toList()) {
-            boolean away =
-                    named(q, known, city).filter(s.streams().lately()::contains).isEmpty();
-            // A diverged city hasn't followed in this epoch, so it is alone with no commit.
+            next = settled && away.test(city) ? next.with(city, Set.of()) : next;
+        }
+        // A diverged city hasn't followed in this epoch, so it is alone with no commit. It may not be in force yet.
+        for (City city : q.heartbeats().keySet()) {
             boolean neverCounted = diverged(q, city) && !known.proved(city) && inEffect(s, q, known, awaited);
-            next = (settled || neverCounted) && away ? next.with(city, Set.of()) : next;
+            next = neverCounted && away.test(city) ? next.with(city, Set.of()) : next;
         }
         boolean whole = s.otherCities().allMatch(next.members()::containsKey);
         SyncStandbySet last = whole ? next.complete() : next;
