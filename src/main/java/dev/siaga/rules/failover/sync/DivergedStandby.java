@@ -2,7 +2,6 @@ package dev.siaga.rules.failover.sync;
 
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.FailoverDecision;
-import dev.siaga.rules.failover.model.Heartbeat;
 import dev.siaga.rules.failover.model.Quorum.Holder;
 import dev.siaga.rules.failover.model.Quorum.Reachable;
 import dev.siaga.rules.failover.model.Reason;
@@ -26,7 +25,7 @@ public final class DivergedStandby {
                                 && !record.city().equals(s.self())
                                 && !s.observation()
                                         .follows(s.estate().upstreams().get(record.city()))
-                                && mayCountThisCity(s, q, record)
+                                && mayCountThisCity(s, record)
                                 && hasDiverged(s, record))
                         .isPresent();
     }
@@ -53,17 +52,14 @@ public final class DivergedStandby {
                                         && city.timeline() != record.timeline()));
     }
 
-    /** A primary city that chooses no synchronous standbys would never answer. A removed city may be counted for a while. */
-    private static boolean mayCountThisCity(Snapshot s, Reachable q, EpochRecord record) {
+    /** A primary city without synchronous standbys would never answer. A removed city may be counted for a while. */
+    private static boolean mayCountThisCity(Snapshot s, EpochRecord record) {
         SyncStandbySet set = record.syncStandbys();
         return s.estate().commits().synchronous()
                 && (s.estate().cities().contains(s.self()) || set.citiesChanged())
                 && set.leader(record.city()).isPresent()
                 && set.notWaiting().isEmpty()
-                && !set.members().containsKey(s.self())
-                && Optional.ofNullable(q.heartbeats().get(record.city()))
-                        .flatMap(Heartbeat::ineligibleReason)
-                        .isEmpty();
+                && !set.members().containsKey(s.self());
     }
 
     private static boolean hasDiverged(Snapshot s, EpochRecord record) {
