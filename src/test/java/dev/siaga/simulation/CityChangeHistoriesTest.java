@@ -109,10 +109,7 @@ class CityChangeHistoriesTest {
     /** It has the WAL of a primary that is lost at once, and the next primary takes the same timeline number. */
     @Test
     void a_new_city_without_a_permit_does_not_go_on_with_diverged_wal() {
-        List<Fault> faults = Stream.concat(SimEngine.PATRONI.faults().stream(), Stream.of(Fault.CITIES_CHANGED))
-                .toList();
-
-        Histories.hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(419L), faults);
+        Histories.hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(419L), Histories.usualAnd(Fault.CITIES_CHANGED));
     }
 
     /** In 910, a restored quorum counts a removed city again, and then loses its data. */

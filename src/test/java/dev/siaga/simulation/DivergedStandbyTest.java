@@ -4,7 +4,6 @@ import dev.siaga.rules.failover.model.Estate;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -26,10 +25,7 @@ class DivergedStandbyTest {
 
     @Test
     void it_waits_also_while_the_primary_citys_fence_is_broken() {
-        List<Fault> faults = Stream.concat(SimEngine.PATRONI.faults().stream(), Stream.of(Fault.CITIES_CHANGED))
-                .toList();
-
-        Histories.hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(1555L), faults);
+        Histories.hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(1555L), Histories.usualAnd(Fault.CITIES_CHANGED));
     }
 
     @Test

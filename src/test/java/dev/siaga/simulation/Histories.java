@@ -18,6 +18,12 @@ final class Histories {
         return Stream.of(names.split(" ")).map(Fault::valueOf).toList();
     }
 
+    /** As {@code FAULTS=USUAL,NAME} with Patroni. */
+    static List<Fault> usualAnd(Fault fault) {
+        return Stream.concat(SimEngine.PATRONI.faults().stream(), Stream.of(fault))
+                .toList();
+    }
+
     /** Goes on until a failover counts on other cities' receipts, and returns the city that holds primacy. */
     static SimCity inStep(SimEstate estate) {
         History.settle(estate, 60 * World.S, "the estate was not adopted");
