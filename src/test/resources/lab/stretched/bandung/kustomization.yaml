@@ -9,4 +9,4 @@ configMapGenerator:
 patches:
   - target: {kind: StatefulSet, name: orders-db}
     options: {allowNameChange: true}
-    patch: '- {op: replace, path: /metadata/name, value: orders-db-bandung}'
+    patch: '- {op: replace, path: /metadata/name, value: stretched-bandung}'

@@ -9,4 +9,4 @@ configMapGenerator:
 patches:
   - target: {kind: StatefulSet, name: orders-db}
     options: {allowNameChange: true}
-    patch: '- {op: replace, path: /metadata/name, value: orders-db-jakarta}'
+    patch: '- {op: replace, path: /metadata/name, value: stretched-jakarta}'

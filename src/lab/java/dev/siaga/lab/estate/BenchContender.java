@@ -18,6 +18,9 @@ sealed interface BenchContender {
 
     Databases databases();
 
+    /** A glob for the beginning of the names of its Pods. */
+    String pods();
+
     /** Whether commits wait for another city. */
     boolean commitsWait();
 
@@ -58,6 +61,11 @@ sealed interface BenchContender {
         @Override
         public Databases databases() {
             return running.estate();
+        }
+
+        @Override
+        public String pods() {
+            return "{orders-db,siaga}";
         }
 
         @Override
@@ -112,6 +120,11 @@ sealed interface BenchContender {
         @Override
         public Databases databases() {
             return estate;
+        }
+
+        @Override
+        public String pods() {
+            return "stretched";
         }
 
         @Override

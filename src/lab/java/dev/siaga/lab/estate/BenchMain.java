@@ -178,7 +178,10 @@ public final class BenchMain {
                     .collect(Collectors.toMap(
                             City::name,
                             city -> recovery.apply(judges.journal(city)).orElseThrow()));
-            tellSteps(contender.databases().lab().logs(), fault, recoveries);
+            var logs = contender.databases().lab().logs();
+            tellSteps(logs, contender.pods(), fault, recoveries);
+            MoveSteps.ofCity(logs, contender.pods(), primary.name(), undone, healed)
+                    .forEach(step -> progress.say("  RETURN " + step));
             return BenchTrial.read(
                     judges,
                     contender.databases(),
@@ -190,8 +193,8 @@ public final class BenchMain {
         }
     }
 
-    private void tellSteps(Path logs, Instant asked, Map<String, Duration> recoveries) throws IOException {
-        MoveSteps.of(logs, asked, recoveries).forEach(step -> progress.say("  STEP " + step));
+    private void tellSteps(Path logs, String pods, Instant asked, Map<String, Duration> recoveries) throws IOException {
+        MoveSteps.of(logs, pods, asked, recoveries).forEach(step -> progress.say("  STEP " + step));
         var took = Collections.max(recoveries.values());
         var waited = Strain.ofMachine().between(asked, asked.plus(took));
         progress.say("  CPU: some process waited for a core during %d %% of that time"

@@ -47,8 +47,18 @@ final class MoveSteps {
             "PostgreSQL begins its promotion",
             "archive recovery complete",
             "PostgreSQL has replayed all WAL",
+            "database system is ready to accept read-only connections",
+            "PostgreSQL accepts reads",
             "database system is ready to accept connections",
             "PostgreSQL accepts writes");
+
+    private static final Pattern PATRONI = Pattern.compile("^(\\S+) (\\S+),(\\d{3}) INFO: (.*)");
+
+    /** By the beginning of the line. */
+    private static final Map<String, String> OF_PATRONI = Map.of(
+            "doing crash recovery in a single user mode", "Patroni begins a crash recovery",
+            "running pg_rewind from", "Patroni begins a rewind",
+            "pg_rewind exit code", "the rewind has ended");
 
     private record Step(Instant at, String city, String what) {}
 
@@ -61,9 +71,24 @@ final class MoveSteps {
      * @param recoveries how long after that the client of each city wrote again
      */
     static List<String> of(Path logs, Instant asked, Map<String, Duration> recoveries) throws IOException {
-        var steps = logged(logs);
+        return of(logs, "*", asked, recoveries);
+    }
+
+    /** @param pods a glob for the beginning of the Pods' names, where two estates share the cities */
+    static List<String> of(Path logs, String pods, Instant asked, Map<String, Duration> recoveries) throws IOException {
+        var steps = logged(logs, pods);
         recoveries.forEach((city, after) -> steps.add(new Step(asked.plus(after), city, "its client writes again")));
-        var end = asked.plus(Collections.max(recoveries.values()));
+        return lines(steps, asked, asked.plus(Collections.max(recoveries.values())));
+    }
+
+    /** The steps of one city in that time, such as those of an old primary's return. */
+    static List<String> ofCity(Path logs, String pods, String city, Instant from, Instant until) throws IOException {
+        var steps = logged(logs, pods);
+        steps.removeIf(step -> !step.city().equals(city));
+        return lines(steps, from, until);
+    }
+
+    private static List<String> lines(List<Step> steps, Instant asked, Instant end) {
         steps.removeIf(step -> step.at().isBefore(asked) || step.at().isAfter(end));
         steps.sort(Comparator.comparing(Step::at));
 
@@ -78,9 +103,9 @@ final class MoveSteps {
         return lines;
     }
 
-    private static List<Step> logged(Path logs) throws IOException {
+    private static List<Step> logged(Path logs, String pods) throws IOException {
         List<Step> steps = new ArrayList<>();
-        try (var files = Files.newDirectoryStream(logs, "*-{operator,patroni,postgres}.log")) {
+        try (var files = Files.newDirectoryStream(logs, "*-" + pods + "-*-{operator,patroni,postgres}.log")) {
             for (Path file : files) {
                 var name = file.getFileName().toString();
                 var city = name.substring(0, name.indexOf('-'));
@@ -88,6 +113,7 @@ final class MoveSteps {
                 for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
                     decision(city, line)
                             .or(() -> database(city, line))
+                            .or(() -> patroni(city, line))
                             .or(() -> instance(name, city, line))
                             .ifPresent(steps::add);
                 }
@@ -112,6 +138,18 @@ final class MoveSteps {
         var zone = said.group(3).equals("UTC") ? ZoneOffset.UTC : ZoneId.systemDefault();
         var at = LocalDateTime.parse(said.group(1) + "T" + said.group(2)).atZone(zone);
         return Optional.of(new Step(at.toInstant(), city, OF_DATABASE.get(said.group(4))));
+    }
+
+    private static Optional<Step> patroni(String city, String line) {
+        var said = PATRONI.matcher(line);
+        if (!said.find()) {
+            return Optional.empty();
+        }
+        var at = Instant.parse("%sT%s.%sZ".formatted(said.group(1), said.group(2), said.group(3)));
+        return OF_PATRONI.entrySet().stream()
+                .filter(known -> said.group(4).startsWith(known.getKey()))
+                .findFirst()
+                .map(known -> new Step(at, city, known.getValue()));
     }
 
     /** CloudNativePG stops the replicas too, so each step names its instance. */

@@ -29,6 +29,19 @@ class MoveStepsTest {
     }
 
     @Test
+    void a_return_has_only_the_steps_of_that_city_and_estate(@TempDir Path logs) throws IOException {
+        var rewind = "2026-12-26 04:55:0%d,250 INFO: running pg_rewind from remote_member:1\n";
+        Files.writeString(logs.resolve("jakarta-stretched-jakarta-0-patroni.log"), rewind.formatted(1));
+        Files.writeString(logs.resolve("bandung-orders-db-bandung-0-patroni.log"), rewind.formatted(2));
+        Files.writeString(logs.resolve("jakarta-orders-db-jakarta-0-patroni.log"), rewind.formatted(3));
+        var from = Instant.parse("2026-12-26T04:55:00Z");
+
+        assertEquals(
+                List.of(" 3.25 s jakarta: Patroni begins a rewind"),
+                MoveSteps.ofCity(logs, "{orders-db,siaga}", "jakarta", from, from.plusSeconds(9)));
+    }
+
+    @Test
     void each_step_of_this_move_is_told_once_in_the_order_of_time(@TempDir Path logs) throws IOException {
         Files.writeString(logs.resolve("jakarta-siaga-1-operator.log"), """
                 2026-12-26T04:00:00.000Z INFO  [DecisionReports] city=jakarta decision=Serve reason=Serving epoch=3 it is primary
