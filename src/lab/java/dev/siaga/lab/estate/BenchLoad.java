@@ -2,17 +2,27 @@ package dev.siaga.lab.estate;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.Distance;
+import dev.siaga.lab.client.Throughput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The conditions of a trial: which clients run, and how far apart the cities are. */
 sealed interface BenchLoad {
     /** Starts the write probes and the clients, whose logs are in a folder. */
     Judges start(BenchContender contender, BenchScenario scenario, Path folder) throws IOException;
+
+    /** The commits around a fault that take turns with those of the journals, and so belong to their throughput. */
+    default List<Instant> sharingCommits(BenchContender contender, BenchScenario scenario, Instant fault)
+            throws SQLException {
+        return List.of();
+    }
 
     /** Empty if the cities stay next to each other. */
     Optional<Distance> distance();
@@ -65,6 +75,23 @@ sealed interface BenchLoad {
                         BenchContender.ROWS_PER_SECOND);
             }
             return judges;
+        }
+
+        /** pgbench makes up for a pause, and meanwhile takes most of a pooler's connections. */
+        @Override
+        public List<Instant> sharingCommits(BenchContender contender, BenchScenario scenario, Instant fault)
+                throws SQLException {
+            if (scenario != BenchScenario.SWITCHOVER) {
+                return List.of();
+            }
+            String query = """
+                    SELECT coalesce(string_agg((extract(epoch FROM mtime::timestamptz) * 1000)::bigint::text, ','), '')
+                    FROM pgbench_history WHERE mtime::timestamptz >= '%s'""".formatted(fault.minus(Throughput.BASELINE));
+            return Pattern.compile("\\d+")
+                    .matcher(Superuser.ask(contender.databases().awaitPrimary(), query))
+                    .results()
+                    .map(millis -> Instant.ofEpochMilli(Long.parseLong(millis.group())))
+                    .toList();
         }
 
         @Override

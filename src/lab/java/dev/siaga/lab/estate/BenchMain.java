@@ -165,8 +165,9 @@ public final class BenchMain {
             await("90 % of the throughput")
                     .pollInterval(Duration.ofSeconds(1))
                     .atMost(PATIENCE)
-                    .until(() ->
-                            BenchTrial.throughput(judges, clients).outage(fault).isPresent());
+                    .until(() -> BenchTrial.throughput(judges, clients, List.of())
+                            .outage(fault)
+                            .isPresent());
             distance.ifPresent(Distance::close);
             var undone = Instant.now();
             scenario.undo(contender, primary);
@@ -185,8 +186,10 @@ public final class BenchMain {
             return BenchTrial.read(
                     judges,
                     contender.databases(),
-                    fault,
                     clients,
+                    BenchTrial.throughput(judges, clients, load.sharingCommits(contender, scenario, fault))
+                            .outage(fault)
+                            .orElseThrow(),
                     Collections.min(recoveries.values()),
                     judges.clientErrors() - errorsBefore,
                     Duration.between(undone, healed));

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What one fault did to one estate.
@@ -33,8 +34,8 @@ record BenchTrial(
     static BenchTrial read(
             Judges judges,
             Databases databases,
-            Instant fault,
             List<City> clients,
+            Duration reducedThroughput,
             Duration firstWrite,
             long clientErrors,
             Duration rejoin)
@@ -47,7 +48,7 @@ record BenchTrial(
                         .map(Journal::longestOutage)
                         .max(Comparator.naturalOrder())
                         .orElseThrow(),
-                throughput(judges, clients).outage(fault).orElseThrow(),
+                reducedThroughput,
                 Ledger.close(judges, databases).lost().size(),
                 probe.dualWriterMillis(),
                 City.ALL.stream()
@@ -72,9 +73,10 @@ record BenchTrial(
                         rejoin.toSeconds());
     }
 
-    static Throughput throughput(Judges judges, List<City> clients) {
-        return new Throughput(clients.stream()
-                .flatMap(city -> judges.journal(city).commits().stream())
+    /** Of the journals of these cities' clients, and of more commits. */
+    static Throughput throughput(Judges judges, List<City> clients, List<Instant> more) {
+        return new Throughput(Stream.concat(
+                        clients.stream().flatMap(city -> judges.journal(city).commits().stream()), more.stream())
                 .toList());
     }
 }
