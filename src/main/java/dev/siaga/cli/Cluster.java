@@ -15,7 +15,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One API server as a context of the kubeconfig leads to it, and the namespace that is meant there. */
@@ -50,6 +52,21 @@ public record Cluster(String context, KubernetesClient client, String namespace)
                                         .thenComparing(
                                                 object -> object.getMetadata().getName()))
                                 .toList());
+    }
+
+    /**
+     * The objects of each namespace, from one request for all. A user who may not list them in all namespaces asks for
+     * each one.
+     */
+    <T extends HasMetadata> Function<String, List<T>> byNamespace(Class<T> kind) {
+        try {
+            Map<String, List<T>> listed = all(kind, true, null).stream()
+                    .collect(
+                            Collectors.groupingBy(object -> object.getMetadata().getNamespace()));
+            return where -> listed.getOrDefault(where, List.of());
+        } catch (Problem.Forbidden _) {
+            return where -> in(where).all(kind);
+        }
     }
 
     public <T extends HasMetadata> T named(Class<T> kind, String typed) {

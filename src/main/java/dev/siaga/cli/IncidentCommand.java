@@ -1,14 +1,17 @@
 package dev.siaga.cli;
 
+import dev.siaga.api.v1alpha1.CityCluster;
 import dev.siaga.api.v1alpha1.FailoverPolicy;
 import dev.siaga.api.v1alpha1.Incident;
 import dev.siaga.api.v1alpha1.IncidentSpec;
+import dev.siaga.cli.Connection.Answer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -84,21 +87,24 @@ final class IncidentCommand {
         @Override
         List<String> beyond(List<String> contexts, boolean allNamespaces) {
             Instant now = Instant.now();
-            // Of one estate alone the namespaces may be called differently in each city.
-            Map<String, List<OtherCities.Report>> estates;
-            try {
-                estates = contexts.stream()
-                        .flatMap(context ->
-                                connection().in(context, cluster -> reports(cluster, allNamespaces, now)).stream())
-                        .collect(Collectors.groupingBy(
-                                report -> allNamespaces
-                                        ? report.policy().getMetadata().getNamespace()
-                                        : "",
-                                TreeMap::new,
-                                Collectors.toList()));
-            } catch (Problem e) {
-                return List.of(OtherCities.UNKNOWN.lines(now).getFirst() + ": " + Words.plain(e.getMessage()));
+            List<Answer<List<OtherCities.Report>>> answers =
+                    connection().each(contexts, cluster -> reports(cluster, allNamespaces, now));
+            Optional<String> trouble = answers.stream()
+                    .filter(answer -> answer.result().isEmpty())
+                    .map(Answer::trouble)
+                    .findFirst();
+            if (trouble.isPresent()) {
+                return List.of(OtherCities.UNKNOWN.lines(now).getFirst() + ": " + Words.plain(trouble.get()));
             }
+            // Of one estate alone the namespaces may be called differently in each city.
+            Map<String, List<OtherCities.Report>> estates = Connection.results(answers).stream()
+                    .flatMap(List::stream)
+                    .collect(Collectors.groupingBy(
+                            report -> allNamespaces
+                                    ? report.policy().getMetadata().getNamespace()
+                                    : "",
+                            TreeMap::new,
+                            Collectors.toList()));
             List<String> lines = new ArrayList<>();
             estates.forEach((namespace, reports) -> {
                 List<String> others = OtherCities.of(reports).lines(now);
@@ -111,12 +117,14 @@ final class IncidentCommand {
         }
 
         private static List<OtherCities.Report> reports(Cluster cluster, boolean allNamespaces, Instant now) {
-            return cluster.all(FailoverPolicy.class, allNamespaces, null).stream()
-                    .map(policy -> new OtherCities.Report(
-                            policy,
-                            Sight.outdated(cluster.in(policy.getMetadata().getNamespace()), policy, now)
-                                    .isPresent()))
-                    .toList();
+            List<FailoverPolicy> policies = cluster.all(FailoverPolicy.class, allNamespaces, null);
+            Function<String, List<CityCluster>> cities = allNamespaces && !policies.isEmpty()
+                    ? cluster.byNamespace(CityCluster.class)
+                    : _ -> cluster.all(CityCluster.class);
+            return Concurrently.map(
+                    policies,
+                    policy -> new OtherCities.Report(
+                            policy, Sight.outdated(cities, policy, now).isPresent()));
         }
 
         @Override

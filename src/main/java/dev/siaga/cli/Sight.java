@@ -11,6 +11,7 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.words.Availability;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -18,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What one city's API server tells of an estate. {@code permit} is that city's own, if whoever looks may see it. It was read after {@code askedAt}. */
@@ -37,15 +40,39 @@ record Sight(
         return of(cluster, cluster.meant(FailoverPolicy.class, estate));
     }
 
-    /** Every estate of every namespace. */
+    /** Every estate of every namespace, with one request for each kind. */
     static List<Sight> everywhere(Cluster cluster) {
         List<FailoverPolicy> policies = cluster.all(FailoverPolicy.class, true, null);
         if (policies.isEmpty()) {
             throw new Problem("there is no FailoverPolicy in any namespace (context %s)".formatted(cluster.context()));
         }
-        return policies.stream()
-                .map(policy -> of(cluster.in(policy.getMetadata().getNamespace()), policy))
-                .toList();
+        Instant askedAt = Instant.now();
+        Map<String, Lease> permits = permits(cluster);
+        var cities = cluster.byNamespace(CityCluster.class);
+        var incidents = cluster.byNamespace(Incident.class);
+        var levels = cluster.byNamespace(ServiceSLO.class);
+        return Concurrently.map(policies, policy -> {
+            EstateKey key = EstateKey.of(policy);
+            return new Sight(
+                    cluster.context(),
+                    askedAt,
+                    Optional.ofNullable(permits.get(Cache.namespaceKeyFunc(key.namespace(), key.permitName())))
+                            .or(() -> permit(cluster.in(key.namespace()), policy)),
+                    policy,
+                    cities.apply(key.namespace()),
+                    incidents.apply(key.namespace()),
+                    levels.apply(key.namespace()));
+        });
+    }
+
+    /** By their label, because every Node has a Lease too. None for a user who may only get them. */
+    private static Map<String, Lease> permits(Cluster cluster) {
+        try {
+            return cluster.all(Lease.class, true, "siaga.dev/policy").stream()
+                    .collect(Collectors.toMap(Cache::metaNamespaceKeyFunc, permit -> permit));
+        } catch (Problem _) {
+            return Map.of();
+        }
     }
 
     private static Sight of(Cluster cluster, FailoverPolicy policy) {
@@ -111,8 +138,13 @@ record Sight(
 
     /** The same for a command that needs only the policy. Its user may have no right to the CityClusters. */
     static Optional<String> outdated(Cluster cluster, FailoverPolicy policy, Instant now) {
+        return outdated(_ -> cluster.all(CityCluster.class), policy, now);
+    }
+
+    /** @param cities reads those of a namespace */
+    static Optional<String> outdated(Function<String, List<CityCluster>> cities, FailoverPolicy policy, Instant now) {
         try {
-            return outdated(policy, cluster.all(CityCluster.class), now);
+            return outdated(policy, cities.apply(policy.getMetadata().getNamespace()), now);
         } catch (Problem.Forbidden _) {
             return Optional.empty();
         } catch (Problem e) {
