@@ -52,16 +52,17 @@ final class OperatorRights {
 
     /** @param cloudNativePg whether the rights of that component are needed too */
     Facts.Rights facts(EstateKey estate, boolean cloudNativePg) {
-        List<Right> missing = Stream.concat(
+        List<Right> needed = Stream.concat(
                         MANIFESTS.stream(), Stream.of(OF_CLOUDNATIVEPG).filter(_ -> cloudNativePg))
                 .flatMap(this::load)
                 .flatMap(this::rights)
                 .map(right -> right.of(estate))
                 .distinct()
-                .toList()
-                .parallelStream()
-                .filter(right -> !allowed(right))
                 .toList();
+        List<Right> missing =
+                Concurrently.map(needed, right -> Optional.of(right).filter(_ -> !allowed(right))).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
         Map<Boolean, List<String>> words = missing.stream()
                 .collect(Collectors.partitioningBy(
                         right -> right.namespace().equals(cluster.namespace()),

@@ -3,6 +3,7 @@ package dev.siaga.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.estate.EstateKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -87,6 +88,18 @@ class ManyEstatesTest {
                         .filter(line -> line.endsWith("are open in bandung"))
                         .count(),
                 said);
+    }
+
+    @Test
+    void doctor_asks_for_several_rights_at_a_time_however_few_processors_there_are() {
+        api.answer("POST .*/subjectaccessreviews", 201, "{\"status\": {\"allowed\": true}}");
+        api.hold("POST .*/subjectaccessreviews");
+
+        try (Cluster cluster = api.cluster()) {
+            new OperatorRights(cluster, "siaga-system").facts(new EstateKey("shop", "orders"), false);
+        }
+
+        assertTrue(api.cameTogether());
     }
 
     private static Stream<String> inEach(String text) {
