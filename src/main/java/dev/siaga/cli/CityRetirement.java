@@ -10,9 +10,7 @@ import java.util.List;
 public record CityRetirement(Site site, Waiting waiting) {
     /** The operator goes last, because it removes the fences. */
     public void run() {
-        UninstallEstate.all(List.of(site)).stream()
-                .flatMap(estate -> estate.deletions(waiting).stream())
-                .forEach(this::run);
+        UninstallEstate.deleteAll(UninstallEstate.all(List.of(site)), waiting, this::run);
         new LeftDatabases(site).awaitDisarmed(waiting);
         new UninstallParts(site, site.cluster().namespace())
                 .deployments()

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A city's databases after their policies were deleted. Their CityClusters still say in which namespaces they are. */
@@ -22,28 +23,25 @@ record LeftDatabases(Site site) {
     /** An agent that still had a deadline would stop its primary, and no operator would be left to find out why. */
     void awaitDisarmed(Waiting waiting) {
         waiting.until("the fence in %s to be removed".formatted(site.city()), this::binding);
-        List<Pod> pods = namespaces()
-                .flatMap(cluster -> cluster.all(Pod.class).stream())
-                .filter(AgentClient::hasAgent)
+        List<Pod> pods = inEachNamespace(cluster -> cluster.all(Pod.class).stream()
+                        .filter(AgentClient::hasAgent)
+                        .toList())
                 .toList();
-        if (pods.stream().anyMatch(pod -> log(pod).isEmpty())) {
+        if (Concurrently.map(pods, pod -> log(pod).isEmpty()).contains(true)) {
             Waiting.pause(NEXT_QUESTION);
         }
         waiting.until(
                 "the fencing agents in %s to disarm".formatted(site.city()),
-                () -> new MemberPods(pods)
+                () -> new MemberPods(withDeadline(pods))
                         .first(
-                                pod -> log(pod).filter(LeftDatabases::armed).isPresent(),
+                                _ -> true,
                                 "still has a deadline: see the log of its container " + AgentStatus.CONTAINER));
     }
 
     /** The Services for writers that still lead to a Pod's address, each with its remedy. */
     List<String> pinnedWriters() {
-        return namespaces()
-                .flatMap(cluster ->
-                        cluster
-                                .all(EndpointSlice.class, false, "endpointslice.kubernetes.io/managed-by=siaga.dev")
-                                .stream())
+        return inEachNamespace(cluster ->
+                        cluster.all(EndpointSlice.class, false, "endpointslice.kubernetes.io/managed-by=siaga.dev"))
                 .filter(slice -> slice.getMetadata().getName().endsWith("-" + Entrances.WRITERS))
                 .filter(slice -> Stream.ofNullable(slice.getEndpoints())
                         .flatMap(List::stream)
@@ -60,6 +58,14 @@ record LeftDatabases(Site site) {
     /** An agent logs each change of its verdict. */
     static boolean armed(String log) {
         return log.lastIndexOf(AgentStatus.MANAGED) > log.lastIndexOf(AgentStatus.UNMANAGED);
+    }
+
+    private List<Pod> withDeadline(List<Pod> pods) {
+        return Concurrently.map(
+                        pods, pod -> log(pod).filter(LeftDatabases::armed).map(_ -> pod))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Optional<String> binding() {
@@ -88,10 +94,12 @@ record LeftDatabases(Site site) {
         }
     }
 
-    private Stream<Cluster> namespaces() {
-        return ObjectKind.CITY.everywhere(site.cluster()).stream()
+    private <T> Stream<T> inEachNamespace(Function<Cluster, List<T>> list) {
+        List<Cluster> namespaces = ObjectKind.CITY.everywhere(site.cluster()).stream()
                 .map(city -> city.at("/metadata/namespace").asText())
                 .distinct()
-                .map(site.cluster()::in);
+                .map(site.cluster()::in)
+                .toList();
+        return Concurrently.map(namespaces, list).stream().flatMap(List::stream);
     }
 }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,11 +29,21 @@ record Removal(Site site, String what, List<Removal.Target> targets) {
     Optional<Change> change(Waiting waiting) {
         String all = targets.stream().map(Target::toString).collect(Collectors.joining(", "));
         return Optional.of(new Change(site, "delete %s: %s".formatted(what, all), () -> {
-                    targets.forEach(target -> waiting.write(
-                            "%s: couldn't delete the %s".formatted(site.city(), target), () -> delete(target)));
+                    byKind().forEach(same -> Concurrently.forEach(
+                            same,
+                            target -> waiting.write(
+                                    "%s: couldn't delete the %s".formatted(site.city(), target),
+                                    () -> delete(target))));
                     waiting.until("the deletion in " + site.city(), this::left);
                 }))
                 .filter(_ -> !targets.isEmpty());
+    }
+
+    /** Only the order of the kinds matters. */
+    private Collection<List<Target>> byKind() {
+        return targets.stream()
+                .collect(Collectors.groupingBy(Target::kind, LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 
     /** No operator is left that could release what it has kept in force. */
@@ -60,10 +72,13 @@ record Removal(Site site, String what, List<Removal.Target> targets) {
     }
 
     private Optional<String> left() {
-        return targets.stream()
-                .filter(target -> target.kind()
-                        .find(site.cluster().in(target.namespace()), target.name())
-                        .isPresent())
+        return Concurrently.map(
+                        targets,
+                        target -> target.kind()
+                                .find(site.cluster().in(target.namespace()), target.name())
+                                .map(_ -> target))
+                .stream()
+                .flatMap(Optional::stream)
                 .findFirst()
                 .map(target -> "the %s is still there, and kubectl describe says why".formatted(target));
     }

@@ -54,7 +54,9 @@ final class UninstallCommand extends ClusterCommand implements Callable<Integer>
     }
 
     private int uninstall(List<Site> sites, Waiting waiting) {
-        List<Change> policies = policies(sites, waiting);
+        List<Change> policies = estates(sites).stream()
+                .flatMap(estate -> estate.deletions(waiting).stream())
+                .toList();
         List<Change> deployments = parts(sites, waiting, UninstallParts::deployments);
         List<Change> rest = rest(sites, waiting);
         List<Change> all =
@@ -76,26 +78,24 @@ final class UninstallCommand extends ClusterCommand implements Callable<Integer>
         }
         consent.require("uninstall", output());
         // The question may have waited for long, and the primary may have moved meanwhile.
-        run(policies(sites, waiting));
+        UninstallEstate.deleteAll(estates(sites), waiting, this::run);
         sites.stream().map(LeftDatabases::new).forEach(databases -> {
             databases.awaitDisarmed(waiting);
             output().warn(databases.pinnedWriters());
         });
-        run(deployments);
+        deployments.forEach(this::run);
         sites.forEach(site -> waiting.until("the operator in %s to stop".formatted(site.city()), () -> operator(site)));
-        run(rest(sites, waiting));
+        rest(sites, waiting).forEach(this::run);
         output().say(
                         "Siaga is removed. Before you install it again, restart kube-apiserver in each city, because it still uses the old permits.");
         return 0;
     }
 
-    private List<Change> policies(List<Site> sites, Waiting waiting) {
+    private static List<UninstallEstate> estates(List<Site> sites) {
         Set<String> cities = sites.stream().map(Site::city).collect(Collectors.toSet());
         List<UninstallEstate> estates = UninstallEstate.all(sites);
         estates.forEach(estate -> estate.check(cities));
-        return estates.stream()
-                .flatMap(estate -> estate.deletions(waiting).stream())
-                .toList();
+        return estates;
     }
 
     /** The namespace goes last, because it has the note of the cluster's name. */
@@ -111,8 +111,8 @@ final class UninstallCommand extends ClusterCommand implements Callable<Integer>
     }
 
     private List<Change> parts(List<Site> sites, Waiting waiting, Function<UninstallParts, Removal> part) {
-        return sites.stream()
-                .flatMap(site -> part.apply(new UninstallParts(site, operators.name())).change(waiting).stream())
+        return Concurrently.map(sites, site -> part.apply(new UninstallParts(site, operators.name()))).stream()
+                .flatMap(removal -> removal.change(waiting).stream())
                 .toList();
     }
 
@@ -142,10 +142,8 @@ final class UninstallCommand extends ClusterCommand implements Callable<Integer>
                 cluster);
     }
 
-    private void run(List<Change> changes) {
-        for (Change change : changes) {
-            output().say(change.line());
-            change.act().run();
-        }
+    private void run(Change change) {
+        output().say(change.line());
+        change.act().run();
     }
 }

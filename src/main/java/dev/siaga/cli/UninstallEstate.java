@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -93,6 +94,11 @@ record UninstallEstate(EstateKey key, List<UninstallEstate.Copy> copies) {
         return moving.or(() -> Optional.of("the cities don't all see the same primary")
                 .filter(_ ->
                         managed && (holders.size() > 1 || holders.getFirst().isEmpty())));
+    }
+
+    /** Each deletion waits for an operator, so several estates go at a time. The cities of each go in their order. */
+    static void deleteAll(List<UninstallEstate> estates, Waiting waiting, Consumer<Change> run) {
+        Concurrently.forEach(estates, estate -> estate.deletions(waiting).forEach(run));
     }
 
     /** The primary city comes first: as long as it holds the role, no other city may be without its fence. */

@@ -1,11 +1,17 @@
 package dev.siaga.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.estate.EstateKey;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +106,67 @@ class ManyEstatesTest {
         }
 
         assertTrue(api.cameTogether());
+    }
+
+    @Test
+    void several_estates_are_handed_back_at_a_time_and_each_by_its_primary_city_first() {
+        api.hold("DELETE .*/failoverpolicies/orders");
+        List<String> told = new CopyOnWriteArrayList<>();
+
+        try (Cluster cluster = api.cluster()) {
+            UninstallEstate.deleteAll(
+                    UninstallEstate.all(List.of(new Site("jakarta", cluster), new Site("bandung", cluster))),
+                    waiting(),
+                    change -> {
+                        change.act().run();
+                        told.add(change.line());
+                    });
+        }
+
+        assertTrue(api.cameTogether());
+        assertEquals(2 * ESTATES, told.size());
+        inEach("delete the FailoverPolicy NAMESPACE/orders")
+                .forEach(what -> assertTrue(told.indexOf("bandung: " + what) < told.indexOf("jakarta: " + what), what));
+    }
+
+    @Test
+    void the_objects_of_one_kind_are_deleted_together_and_before_the_next_kind() {
+        api.answer(
+                "GET .*/(rolebindings|roles)/siaga", 200, "{\"kind\": \"Any\", \"metadata\": {\"name\": \"siaga\"}}");
+        api.hold("DELETE .*/rolebindings/siaga");
+        List<Removal.Target> targets = Stream.of(ObjectKind.of(RoleBinding.class), ObjectKind.of(Role.class))
+                .flatMap(kind -> inEach("NAMESPACE").map(namespace -> new Removal.Target(kind, namespace, "siaga")))
+                .toList();
+
+        try (Cluster cluster = api.cluster()) {
+            Change change = new Removal(new Site("jakarta", cluster), "the rights", targets)
+                    .change(waiting())
+                    .orElseThrow();
+            assertTrue(assertThrows(Problem.class, change.act()::run)
+                    .getMessage()
+                    .contains("RoleBinding shop-00/siaga is still there"));
+        }
+
+        assertTrue(api.cameTogether());
+        assertEquals(
+                api.requests("DELETE .*/rolebindings/.*"),
+                api.requests("DELETE .*").subList(0, ESTATES));
+    }
+
+    @Test
+    void the_databases_that_are_left_are_looked_at_together() {
+        api.list("GET .*/pods", Stream.empty());
+        api.hold("GET .*/pods");
+
+        try (Cluster cluster = api.cluster()) {
+            new LeftDatabases(new Site("jakarta", cluster)).awaitDisarmed(waiting());
+        }
+
+        assertTrue(api.cameTogether());
+    }
+
+    private static Waiting waiting() {
+        return new Waiting(Duration.ZERO, _ -> {});
     }
 
     private static Stream<String> inEach(String text) {
