@@ -81,9 +81,9 @@ public record ObjectKind(String group, String version, String name, String plura
                 .map(found -> json(cluster, found));
     }
 
-    /** By server-side apply. */
-    public void apply(Cluster cluster, JsonNode object) {
-        apply(cluster, object, List.of());
+    /** By server-side apply. Answers what was stored. */
+    public JsonNode apply(Cluster cluster, JsonNode object) {
+        return apply(cluster, object, List.of());
     }
 
     /** Asks whether the API server would take it, and answers what it would store. */

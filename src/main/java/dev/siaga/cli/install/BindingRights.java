@@ -17,7 +17,7 @@ public final class BindingRights {
     /** An installation with kustomize or Helm lists its estates itself. */
     public static void grant(Site site, EstateKey estate, Session session) {
         if (Installation.storedIn(site.cluster()).isPresent()) {
-            new Applier(session, false).apply(site, of(estate));
+            new Applier(session, false).apply(site, of(List.of(estate)));
         }
     }
 
@@ -29,18 +29,23 @@ public final class BindingRights {
     /** For the estates that a city has already. One that has none may be new, and gets those of the others. */
     static List<ObjectNode> of(Site site, List<Site> all) {
         List<EstateKey> own = Site.estates(List.of(site));
-        return (own.isEmpty() ? Site.estates(all) : own)
-                .stream().flatMap(estate -> of(estate).stream()).toList();
+        return of(own.isEmpty() ? Site.estates(all) : own);
     }
 
-    private static List<ObjectNode> of(EstateKey estate) {
+    private static List<ObjectNode> of(List<EstateKey> estates) {
         List<ObjectNode> shipped = ShippedManifests.documents("config/rbac/cluster-role.yaml");
+        return estates.stream().flatMap(estate -> of(estate, shipped).stream()).toList();
+    }
+
+    private static List<ObjectNode> of(EstateKey estate, List<ObjectNode> shipped) {
         String name = estate.bindingName();
-        ObjectNode role = SiteManifests.named(shipped, "ClusterRole", "siaga-cluster");
+        ObjectNode role =
+                SiteManifests.named(shipped, "ClusterRole", "siaga-cluster").deepCopy();
         ObjectNode rule = role.withObject("/rules/0");
         rule.putArray("resourceNames").add(name);
         role.putArray("rules").add(rule);
-        ObjectNode binding = SiteManifests.named(shipped, "ClusterRoleBinding", "siaga-cluster");
+        ObjectNode binding = SiteManifests.named(shipped, "ClusterRoleBinding", "siaga-cluster")
+                .deepCopy();
         binding.withObject("/roleRef").put("name", name);
         List<ObjectNode> both = List.of(role, binding);
         both.forEach(
