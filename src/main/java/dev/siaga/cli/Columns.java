@@ -1,9 +1,10 @@
 package dev.siaga.cli;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Help.Ansi;
 
 /** A table as kubectl prints them: aligned, without lines. Cells may carry picocli's markup for colours, which takes no room. */
@@ -31,24 +32,26 @@ final class Columns {
 
     /** The lines, with markup; none when there are no rows below the headings. */
     List<String> lines() {
-        if (rows.size() == 1) {
-            return List.of();
-        }
-        int[] widths = IntStream.range(0, rows.getFirst().size())
-                .map(column -> rows.stream()
-                        .mapToInt(row -> width(row.get(column)))
-                        .max()
-                        .orElse(0))
-                .toArray();
-        return rows.stream()
-                .map(row -> IntStream.range(0, row.size())
-                        .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - width(row.get(column))))
-                        .collect(Collectors.joining(GAP))
-                        .stripTrailing())
-                .toList();
+        return rows.size() == 1
+                ? List.of()
+                : aligned(rows.getFirst().size(), rows::stream).toList();
+    }
+
+    /** For a table that is too long to hold. Its rows, of which the first has the headings, are asked for twice. */
+    static Stream<String> aligned(int columns, Supplier<Stream<List<String>>> rows) {
+        int[] widths = new int[columns];
+        rows.get().forEach(row -> Arrays.setAll(widths, column -> Math.max(widths[column], width(row.get(column)))));
+        return rows.get().map(row -> {
+            var line = new StringBuilder();
+            for (int column = 0; column < row.size(); column++) {
+                String cell = row.get(column);
+                line.append(cell).repeat(' ', widths[column] - width(cell)).append(GAP);
+            }
+            return line.toString().stripTrailing();
+        });
     }
 
     private static int width(String cell) {
-        return Ansi.OFF.string(cell).length();
+        return Words.rendered(cell, Ansi.OFF).length();
     }
 }

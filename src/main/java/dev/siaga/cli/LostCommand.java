@@ -74,7 +74,7 @@ final class LostCommand extends EstateCommand implements Runnable {
         if (lost.isEmpty()) {
             Connection.requireAll(lists);
         }
-        lost.ifPresentOrElse(found -> output().structured(found.json(), found::lines), () -> nothingKept(move));
+        lost.ifPresentOrElse(found -> found.print(output(), found::lines), () -> nothingKept(move));
     }
 
     /** A standby's copy may have only a part. The history has a number only if the old primary's city vouches for it. */
@@ -103,9 +103,7 @@ final class LostCommand extends EstateCommand implements Runnable {
                     "what epoch %d lost is unknown here: no copy of the WAL of %s is listed. Name that city's context. It keeps the WAL when it is back and is rewound, if it has the guard scripts; kubectl siaga discard shows its copies"
                             .formatted(move.epoch(), Objects.requireNonNullElse(move.from(), move.to())));
         }
-        output().structured(
-                        new LostTransactions(move.epoch(), null, null, null, null, null, LostTotals.NOTHING, List.of())
-                                .json(),
-                        () -> List.of("epoch %d lost no transaction".formatted(move.epoch())));
+        new LostTransactions(move.epoch(), null, null, null, null, null, LostTotals.NOTHING, List.of())
+                .print(output(), () -> Stream.of("epoch %d lost no transaction".formatted(move.epoch())));
     }
 }

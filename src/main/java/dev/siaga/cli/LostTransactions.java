@@ -1,8 +1,10 @@
 package dev.siaga.cli;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.siaga.api.v1alpha1.KeptCopy;
@@ -11,8 +13,12 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -31,14 +37,17 @@ record LostTransactions(
         List<Transaction> transactions) {
     static final String FILE = "transactions.json.gz";
     private static final int LONGEST = 64 << 20;
+    private static final List<String> HEADINGS = List.of("XID", "COMMITTED", "TABLE", "INSERTED", "UPDATED", "DELETED");
 
     /** @param atLeast whether it may have changed more rows before the WAL that was read */
     record Transaction(long xid, String committedAt, List<Table> tables, boolean atLeast) {
-        static Transaction of(JsonNode listed) {
+        /** @param alike the tables of earlier ones: most transactions of an application change the same */
+        static Transaction of(JsonNode listed, Map<List<Table>, List<Table>> alike) {
             return new Transaction(
                     listed.path("xid").asLong(),
                     listed.path("committedAt").asText(),
-                    listed.path("tables").valueStream().map(Table::of).toList(),
+                    alike.computeIfAbsent(
+                            listed.path("tables").valueStream().map(Table::of).toList(), same -> same),
                     listed.path("atLeast").asBoolean());
         }
 
@@ -50,6 +59,18 @@ record LostTransactions(
                     .put("atLeast", atLeast);
             json.putArray("tables").addAll(tables.stream().map(Table::json).toList());
             return json;
+        }
+
+        Stream<List<String>> rows() {
+            return (tables.isEmpty() ? List.of(new Table(null, 0, 0, 0)) : tables)
+                    .stream()
+                            .map(changed -> List.of(
+                                    Words.or(xid),
+                                    Words.or(committedAt),
+                                    Words.or(changed.name()),
+                                    LostTotals.rows(changed.inserted(), !atLeast),
+                                    LostTotals.rows(changed.updated(), !atLeast),
+                                    LostTotals.rows(changed.deleted(), !atLeast)));
         }
     }
 
@@ -105,23 +126,34 @@ record LostTransactions(
                                 .formatted(copy.transactions(), FILE, where));
     }
 
+    /** A full ConfigMap has more than 100,000 transactions. As one tree they wouldn't fit into the plugin's heap. */
     static List<Transaction> unpack(String base64) {
-        try (var text =
-                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))) {
-            return new ObjectMapper()
-                    .readValue(text.readNBytes(LONGEST), ArrayNode.class)
-                    .valueStream()
-                    .map(Transaction::of)
-                    .toList();
+        var mapper = new ObjectMapper();
+        mapper.getFactory()
+                .setStreamReadConstraints(StreamReadConstraints.builder()
+                        .maxDocumentLength(LONGEST)
+                        .build());
+        try (var text = new GZIPInputStream(
+                        new ByteArrayInputStream(Base64.getDecoder().decode(base64)));
+                JsonParser parser = mapper.createParser(text)) {
+            if (parser.nextToken() != JsonToken.START_ARRAY) {
+                throw new IOException("no list");
+            }
+            List<Transaction> listed = new ArrayList<>();
+            Map<List<Table>, List<Table>> alike = new HashMap<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                listed.add(Transaction.of(mapper.readTree(parser), alike));
+            }
+            return listed;
         } catch (IOException | IllegalArgumentException _) {
             throw new Problem("the ConfigMap with the transactions can't be read: read the file %s of the copy instead"
                     .formatted(FILE));
         }
     }
 
-    /** A tree, because the native executable doesn't reflect on the plugin's classes. */
-    ObjectNode json() {
-        ObjectNode json = JsonNodeFactory.instance
+    /** Trees, because the native executable doesn't reflect on the plugin's classes. */
+    void print(Output output, Supplier<Stream<String>> lines) {
+        ObjectNode head = JsonNodeFactory.instance
                 .objectNode()
                 .put("epoch", epoch)
                 .put("context", context)
@@ -130,12 +162,14 @@ record LostTransactions(
                 .put("timeline", timeline)
                 .put("expiresAt", expiresAt)
                 .setAll(totals.json());
-        json.putArray("transactions")
-                .addAll(transactions.stream().map(Transaction::json).toList());
-        return json;
+        output.structured(head, "transactions", transactions.stream().map(Transaction::json), lines);
     }
 
-    List<String> lines() {
+    Stream<String> lines() {
+        return Stream.concat(Stream.concat(above().stream(), table()), below().stream());
+    }
+
+    private List<String> above() {
         List<String> lines = new ArrayList<>();
         lines.add("%s in %s had committed %s that the primary%s lacks"
                 .formatted(
@@ -145,19 +179,20 @@ record LostTransactions(
                         epoch == null ? "" : " of epoch " + epoch));
         lines.addAll(totals.lines());
         lines.add("");
-        var table = new Columns("XID", "COMMITTED", "TABLE", "INSERTED", "UPDATED", "DELETED");
-        for (Transaction one : transactions) {
-            for (Table changed : one.tables().isEmpty() ? List.of(new Table(null, 0, 0, 0)) : one.tables()) {
-                table.row(
-                        Words.or(one.xid()),
-                        Words.or(one.committedAt()),
-                        Words.or(changed.name()),
-                        LostTotals.rows(changed.inserted(), !one.atLeast()),
-                        LostTotals.rows(changed.updated(), !one.atLeast()),
-                        LostTotals.rows(changed.deleted(), !one.atLeast()));
-            }
-        }
-        lines.addAll(table.lines());
+        return lines;
+    }
+
+    private Stream<String> table() {
+        return transactions.isEmpty()
+                ? Stream.empty()
+                : Columns.aligned(
+                        HEADINGS.size(),
+                        () -> Stream.concat(
+                                Stream.of(HEADINGS), transactions.stream().flatMap(Transaction::rows)));
+    }
+
+    private List<String> below() {
+        List<String> lines = new ArrayList<>();
         if (transactions.size() < totals.count()) {
             lines.add("These are the first %d. The file %s of the copy has the others."
                     .formatted(transactions.size(), FILE));

@@ -1,5 +1,7 @@
 package dev.siaga.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesList;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -8,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -15,6 +19,9 @@ import picocli.CommandLine.Spec;
 
 /** How a command shows what it found: for people, or the very objects for programs. Colours are for terminals, and not where NO_COLOR is set. */
 final class Output {
+    private static final int PIECE = 500;
+    private static final String DOCUMENT = "---\n";
+
     enum Format {
         wide,
         json,
@@ -69,14 +76,47 @@ final class Output {
             case wide -> lines(lines.get());
             case json -> text(serialization.asJson(shown));
             case yaml -> text(serialization.asYaml(shown));
-            case name -> throw new Problem("-o name is for commands that show objects: take json or yaml");
+            case name -> throw nameless();
+        }
+    }
+
+    /**
+     * The same for an object that ends with a list which is too long to hold as a tree, or as a text.
+     *
+     * @param head all its other fields
+     */
+    void structured(ObjectNode head, String field, Stream<? extends JsonNode> items, Supplier<Stream<String>> lines) {
+        var serialization = new KubernetesSerialization();
+        var pieces = items.gather(Gatherers.windowFixed(PIECE)).iterator();
+        if (forPeople()) {
+            lines(lines.get());
+        } else if (format == Format.json) {
+            out().print(withoutEnd(serialization.asJson(head), "}") + ",\"" + field + "\":[");
+            while (pieces.hasNext()) {
+                out().print(withoutEnd(serialization.asJson(pieces.next()), "]").substring(1)
+                        + (pieces.hasNext() ? "," : ""));
+            }
+            text("]}");
+        } else if (format == Format.yaml) {
+            out().print(serialization.asYaml(head) + field + (pieces.hasNext() ? ":\n" : ": []\n"));
+            pieces.forEachRemaining(
+                    piece -> out().print(serialization.asYaml(piece).substring(DOCUMENT.length())));
+            text("");
+        } else {
+            throw nameless();
         }
     }
 
     void lines(List<String> lines) {
+        lines(lines.stream());
+    }
+
+    /** println would flush each line. */
+    private void lines(Stream<String> lines) {
         Ansi ansi = spec.commandLine().getColorScheme().ansi();
-        lines.forEach(line -> out().println(ansi.string(Words.printable(line))));
-        out().flush();
+        PrintWriter out = out();
+        lines.forEach(line -> out.print(Words.rendered(Words.printable(line), ansi) + System.lineSeparator()));
+        out.flush();
     }
 
     /** One line without markup. */
@@ -105,6 +145,14 @@ final class Output {
         if (spec.commandLine().getColorScheme().ansi().enabled()) {
             out().print("\033[H\033[2J");
         }
+    }
+
+    private static Problem nameless() {
+        return new Problem("-o name is for commands that show objects: take json or yaml");
+    }
+
+    private static String withoutEnd(String text, String end) {
+        return text.substring(0, text.lastIndexOf(end));
     }
 
     /** As kubectl prints it: the kind and its group, and the name. */

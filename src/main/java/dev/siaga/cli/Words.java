@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import picocli.CommandLine.Help.Ansi;
 
 /** How values are put for people: nothing is a dash, and what asks for attention has a colour. */
 final class Words {
@@ -13,10 +14,18 @@ final class Words {
 
     /** Without what a terminal would take for a command: names and texts come from anybody. */
     static String printable(String line) {
-        return line.codePoints()
-                .map(c -> Character.isISOControl(c) ? '?' : c)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        char[] all = line.toCharArray();
+        for (int at = 0; at < all.length; at++) {
+            if (Character.isISOControl(all[at])) {
+                all[at] = '?';
+            }
+        }
+        return new String(all);
+    }
+
+    /** With colours in the place of its markup, or without both. picocli is slow at that, and most cells of a long table have none. */
+    static String rendered(String line, Ansi ansi) {
+        return line.contains("@|") ? ansi.string(line) : line;
     }
 
     /** Text of others, which is no markup of ours. */

@@ -55,8 +55,8 @@ class LostTotalsTest {
 
     private static List<String> lines(LostTotals totals) {
         return new LostTransactions(2L, "jakarta", "db-0", "/kept", 1L, "2026-11-27T12:00:00Z", totals, List.of(ONE))
-                .lines().stream()
-                        .map(line -> line.strip().replaceAll(" +", " "))
-                        .toList();
+                .lines()
+                .map(line -> line.strip().replaceAll(" +", " "))
+                .toList();
     }
 }
