@@ -1,12 +1,18 @@
 package dev.siaga.cli;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.siaga.api.v1alpha1.FailoverPolicyStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.Attributes;
@@ -76,6 +82,84 @@ class LauncherTest {
                 run(script, Map.of("JAVA_HOME", old.toString(), "PATH", "/bin")));
         Path fit = java("jvm/java-25", "25");
         assertEquals(fit + "\n", run(script, Map.of("JAVA_HOME", old.toString(), "PATH", "/bin")));
+    }
+
+    @Test
+    void a_command_that_has_read_an_estate_leaves_an_archive_of_classes_for_the_next_ones() throws Exception {
+        assertEquals("recorded", start("version"));
+        assertEquals(List.of(), archives());
+
+        assertEquals("recorded", start("status"));
+        assertEquals("from the archive", start("version"));
+    }
+
+    @Test
+    void a_new_build_gets_a_new_archive_in_the_place_of_the_old_one() throws Exception {
+        start("status");
+        List<Path> old = archives();
+        Files.setLastModifiedTime(folder.resolve("quarkus-run.jar"), FileTime.from(Instant.EPOCH.plusSeconds(1)));
+
+        assertEquals("recorded", start("status"));
+
+        assertEquals(1, archives().size());
+        assertNotEquals(old, archives());
+    }
+
+    @Test
+    void a_recording_that_was_never_finished_keeps_others_from_it_only_for_a_while() throws Exception {
+        Path left = Files.createDirectories(cache().resolve("recording"));
+        assertEquals("plain\n", run(SCRIPT, withCache(), "status"));
+
+        Files.setLastModifiedTime(left, FileTime.from(Instant.now().minus(Duration.ofHours(2))));
+        assertEquals("recorded", start("status"));
+    }
+
+    @Test
+    void a_cache_that_can_not_be_written_is_no_error() throws Exception {
+        Files.writeString(folder.resolve("my cache"), "a file");
+
+        assertEquals("plain\n", run(SCRIPT, withCache(), "status"));
+    }
+
+    /** Says how the JVM was started, once the launcher has done all that follows. */
+    private String start(String command) throws Exception {
+        String said = run(SCRIPT, withCache(), command);
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(cache().resolve("recording")));
+        return said.strip();
+    }
+
+    private Map<String, String> withCache() throws IOException {
+        Path home = folder.resolve("jvm");
+        if (Files.notExists(home)) {
+            Files.writeString(java("jvm", "25").resolve("bin/java"), """
+                    #!/bin/sh
+                    said=plain
+                    for word; do
+                      case $word in
+                        -XX:DumpLoadedClassList=*) said=recorded list=${word#*=} ;;
+                        -XX:SharedArchiveFile=*) said='from the archive'; touch "${word#*=}" ;;
+                        status) [ -z "$list" ] || echo '%s id: 1' >"$list" ;;
+                      esac
+                    done
+                    echo "$said"
+                    """.formatted(
+                            FailoverPolicyStatus.class.getName().replace('.', '/')));
+        }
+        return Map.of(
+                "JAVA_HOME",
+                home.toString(),
+                "XDG_CACHE_HOME",
+                cache().getParent().toString());
+    }
+
+    private Path cache() {
+        return folder.resolve("my cache/siaga");
+    }
+
+    private List<Path> archives() throws IOException {
+        try (var files = Files.list(cache())) {
+            return files.toList();
+        }
     }
 
     private Path java(String name, String version) throws IOException {
