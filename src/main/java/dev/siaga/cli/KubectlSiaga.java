@@ -2,6 +2,8 @@ package dev.siaga.cli;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -17,41 +19,45 @@ import picocli.CommandLine.ScopeType;
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Version.class,
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
-            StatusCommand.class,
-            ExplainCommand.class,
-            HistoryCommand.class,
-            LostCommand.class,
-            DiscardCommand.class,
-            CostCommand.class,
-            DoctorCommand.class,
-            SwitchoverCommand.class,
-            Pausing.Pause.class,
-            Pausing.Resume.class,
-            FenceCommand.class,
-            ConfirmStoppedCommand.class,
-            DrillCommand.class,
-            RestartCommand.class,
-            IncidentCommand.class,
-            SloCommand.class,
-            InstallCommand.class,
-            AdoptCommand.class,
-            QuorumCommand.class,
-            InitCommand.class,
-            UninstallCommand.class,
-            CompletionCommand.Script.class,
-            Version.Print.class,
-            CommandLine.HelpCommand.class
-        })
-public final class KubectlSiaga {
+        synopsisSubcommandLabel = "COMMAND")
+public sealed class KubectlSiaga {
     private static final String COMPLETE = "__complete";
+
+    /** With all its commands. */
+    @Command(
+            subcommands = {
+                StatusCommand.class,
+                ExplainCommand.class,
+                HistoryCommand.class,
+                LostCommand.class,
+                DiscardCommand.class,
+                CostCommand.class,
+                DoctorCommand.class,
+                SwitchoverCommand.class,
+                Pausing.Pause.class,
+                Pausing.Resume.class,
+                FenceCommand.class,
+                ConfirmStoppedCommand.class,
+                DrillCommand.class,
+                RestartCommand.class,
+                IncidentCommand.class,
+                SloCommand.class,
+                InstallCommand.class,
+                AdoptCommand.class,
+                QuorumCommand.class,
+                InitCommand.class,
+                UninstallCommand.class,
+                CompletionCommand.Script.class,
+                Version.Print.class,
+                CommandLine.HelpCommand.class
+            })
+    private static final class Whole extends KubectlSiaga {}
 
     private KubectlSiaga() {}
 
     /** Runs one command line and gives its exit code. */
     public static int run(String... arguments) {
-        return run(commandLine(), arguments);
+        return run(commandLine(arguments), arguments);
     }
 
     static int run(CommandLine commandLine, String... arguments) {
@@ -64,13 +70,27 @@ public final class KubectlSiaga {
         return commandLine.execute(WordOrder.ordered(commandLine, arguments));
     }
 
-    static CommandLine commandLine() {
-        CommandLine whole = new CommandLine(new KubectlSiaga())
+    /** picocli takes long to read all commands by reflection. So it gets only the one that the arguments begin with, if they do. */
+    static CommandLine commandLine(String... arguments) {
+        CommandLine whole = Stream.of(arguments)
+                .findFirst()
+                .flatMap(KubectlSiaga::command)
+                .map(command -> new CommandLine(new KubectlSiaga()).addSubcommand(command))
+                .orElseGet(() -> new CommandLine(new Whole()))
                 .setExecutionExceptionHandler(KubectlSiaga::explain)
                 .setCaseInsensitiveEnumValuesAllowed(true);
         return System.console() == null || !System.console().isTerminal()
                 ? whole.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
                 : whole;
+    }
+
+    /** Not those that tell of the others. */
+    private static Optional<Class<?>> command(String word) {
+        return Stream.of(Whole.class.getAnnotation(Command.class).subcommands())
+                .filter(command ->
+                        command != CommandLine.HelpCommand.class && command != CompletionCommand.Script.class)
+                .filter(command -> command.getAnnotation(Command.class).name().equals(word))
+                .findFirst();
     }
 
     private static int explain(Exception thrown, CommandLine command, CommandLine.ParseResult parsed) {

@@ -11,6 +11,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,19 @@ class ListingTest {
     })
     void options_may_stand_before_the_command(String typed, String meant) {
         assertArrayEquals(meant.split(" "), WordOrder.ordered(KubectlSiaga.commandLine(), typed.split(" ")));
+    }
+
+    @Test
+    void only_the_typed_command_is_read_and_it_has_the_same_help() {
+        KubectlSiaga.commandLine().getSubcommands().forEach((name, command) -> {
+            var read = KubectlSiaga.commandLine(name).getSubcommands();
+
+            assertEquals(command.getUsageMessage(), read.get(name).getUsageMessage());
+            if (name.equals(command.getCommandName())
+                    && !List.of("help", "completion").contains(name)) {
+                assertEquals(1, Set.copyOf(read.values()).size(), name);
+            }
+        });
     }
 
     @Test

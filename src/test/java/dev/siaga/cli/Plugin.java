@@ -29,8 +29,8 @@ public final class Plugin {
         return OperatorProgram.chosen()
                 .executable()
                 .map(file -> natively(file, out, err, arguments))
-                .orElseGet(() ->
-                        KubectlSiaga.run(KubectlSiaga.commandLine().setOut(out).setErr(err), arguments));
+                .orElseGet(() -> KubectlSiaga.run(
+                        KubectlSiaga.commandLine(arguments).setOut(out).setErr(err), arguments));
     }
 
     private static int natively(Path executable, PrintWriter out, PrintWriter err, String... arguments) {
