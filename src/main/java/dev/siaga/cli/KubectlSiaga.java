@@ -3,6 +3,8 @@ package dev.siaga.cli;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,6 +59,14 @@ public sealed class KubectlSiaga {
 
     /** Runs one command line and gives its exit code. */
     public static int run(String... arguments) {
+        // Until Quarkus starts, it keeps the log of every level, with each request and answer, and prints it after a
+        // crash.
+        Logger.getLogger("").setLevel(Level.OFF);
+        // The client puts a user's key into a key store that never leaves the memory, under a password that everybody
+        // knows.
+        // Deriving a key from that password 10,000 times, four times for each context, took a quarter of a command's
+        // time.
+        System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
         return run(commandLine(arguments), arguments);
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.siaga.lab.Command;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -56,17 +55,8 @@ class LongLostListTest {
     void a_full_list_fits_into_half_of_the_launchers_heap(String format) throws IOException {
         lost(FULL);
 
-        String said = Command.run(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                "-Xmx64m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Alone.class.getName(),
-                "lost",
-                "--output=" + format,
-                "--kubeconfig=" + api.kubeconfig(folder));
+        String said = PluginProcessTest.run(
+                Alone.class, "lost", "--output=" + format, "--kubeconfig=" + api.kubeconfig(folder));
 
         assertEquals(
                 FULL, Pattern.compile("2026-11-20T").matcher(said).results().count());
