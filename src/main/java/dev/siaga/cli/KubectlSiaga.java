@@ -59,13 +59,10 @@ public sealed class KubectlSiaga {
 
     /** Runs one command line and gives its exit code. */
     public static int run(String... arguments) {
-        // Until Quarkus starts, it keeps the log of every level, with each request and answer, and prints it after a
-        // crash.
+        // Until it starts, Quarkus keeps the log of every level, with each request, and prints it after a crash.
         Logger.getLogger("").setLevel(Level.OFF);
-        // The client puts a user's key into a key store that never leaves the memory, under a password that everybody
-        // knows.
-        // Deriving a key from that password 10,000 times, four times for each context, took a quarter of a command's
-        // time.
+        // The client puts a user's key into a key store in memory, under a password that everybody knows.
+        // It would derive a key from that password in 10,000 iterations, four times for each context.
         System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
         return run(commandLine(arguments), arguments);
     }
