@@ -109,6 +109,14 @@ bench-scale: jdk target/test.classpath ## ESTATES= estates on SHARDS= operators,
 	@$(CACHED)
 	@$(IN_SANDBOX) dev.siaga.lab.scale.ScaleBenchMain $(RUN) $(ESTATES) $(STANDBY) "$(REPLICATION)" $(SHARDS)
 
+.PHONY: bench-commands
+bench-commands: jdk target/test.classpath ## How long kubectl siaga and the status page take with 1 and 100 estates, a million lost transactions and 1,000 SLOs (docs/performance.md)
+	@tools/install kwok >/dev/null
+	@$(MVN) -q package -DskipTests
+	@rm -rf $(RUN)/plugin-cache
+	@$(IN_SANDBOX) dev.siaga.lab.scale.CommandsBenchMain $(RUN) 1 1000 1
+	@$(IN_SANDBOX) dev.siaga.lab.scale.CommandsBenchMain $(RUN) 100 1000000 1000
+
 SEEDS ?= 1000
 FIRST ?= 1
 CITIES ?= 3

@@ -209,6 +209,23 @@ final class ScaleCity implements AutoCloseable {
         return patroni.promoted(address);
     }
 
+    SingleCity jakarta() {
+        return city;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    /** Ends the operators and the other cities' beacons. What they have written stays. */
+    void stopWriters() {
+        operators.close();
+        if (others != null) {
+            others.close();
+            others = null;
+        }
+    }
+
     KubernetesClient admin() {
         return city.client();
     }
@@ -285,10 +302,7 @@ final class ScaleCity implements AutoCloseable {
 
     @Override
     public void close() {
-        operators.close();
-        if (others != null) {
-            others.close();
-        }
+        stopWriters();
         if (kwok != null) {
             kwok.close();
         }
