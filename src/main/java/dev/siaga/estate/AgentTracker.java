@@ -36,6 +36,9 @@ public final class AgentTracker {
     /** Any Pod with these images counts, so that the restart of one doesn't break the fence. */
     private final Set<List<String>> launching = new HashSet<>();
 
+    /** The uids of the Pods whose agent has last shown a deadline that had passed. */
+    private final Set<String> expired = new HashSet<>();
+
     private final Map<String, AgentFence> faults = new HashMap<>();
     private final Map<String, String> silences = new HashMap<>();
 
@@ -45,6 +48,7 @@ public final class AgentTracker {
         members = seen;
         List<String> uids = listed.stream().map(MemberPod::uid).toList();
         deadlines.keySet().retainAll(uids);
+        expired.retainAll(uids);
         faults.keySet().retainAll(uids);
         silences.keySet().retainAll(uids);
     }
@@ -55,6 +59,11 @@ public final class AgentTracker {
         deadlines.put(pod.uid(), length(permit, timing));
         if (status.watched()) {
             launching.add(pod.images());
+        }
+        if (status.remaining().filter(Duration::isZero).isPresent()) {
+            expired.add(pod.uid());
+        } else {
+            expired.remove(pod.uid());
         }
         boolean limited = status.remaining()
                 .filter(left -> left.compareTo(timing.lease()) <= 0)
@@ -93,6 +102,11 @@ public final class AgentTracker {
     /** Whether every agent has answered its last request. */
     public synchronized boolean allAnswer() {
         return silences.isEmpty() && deadlines.size() == pods.size();
+    }
+
+    /** Whether every agent has answered its last request with a deadline that had passed. */
+    public synchronized boolean allExpired() {
+        return allAnswer() && expired.size() == pods.size();
     }
 
     synchronized AgentFence fence(Permit permit, Timing timing) {

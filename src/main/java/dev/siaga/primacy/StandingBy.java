@@ -4,11 +4,13 @@ import dev.siaga.engine.Engines;
 import dev.siaga.estate.EstateState;
 import dev.siaga.fence.Guard;
 import dev.siaga.fence.Permits;
+import dev.siaga.rules.failover.fencing.AgentFence;
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.FailoverDecision;
 import dev.siaga.rules.failover.model.Observation;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Reason;
+import dev.siaga.rules.failover.model.Timing;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,7 +139,8 @@ public class StandingBy {
             case Permit.Primary held
             when !held.endedAt(estate.clock().now()) ->
                 held.epoch() == epoch && move.isPresent() && held.handing().equals(move);
-            case Permit.Primary held -> held.epoch() < epoch ? settled(estate) : standsByForGood(estate);
+            case Permit.Primary held ->
+                held.epoch() < epoch ? settled(estate) || launchersRefuse(estate, held) : standsByForGood(estate);
             case Permit.Standby _, Permit.Absent _ -> true;
         };
         return due && standby(estate, stored, epoch);
@@ -171,11 +174,25 @@ public class StandingBy {
         return estate.members().standingByFor().compareTo(grace(estate)) >= 0;
     }
 
+    /**
+     * Such a member may get the lock, but its launcher refuses the promotion. An agent may have read the permit just before its early end,
+     * so that deadline must have passed too.
+     */
+    private boolean launchersRefuse(EstateState estate, Permit.Primary ended) {
+        Timing timing = estate.estate().timing();
+        Instant stopped =
+                ended.until().plus(timing.lease()).plus(timing.guardedGrace(timing.lock(estate.observation())));
+        return estate.agentFence() instanceof AgentFence.Guarded
+                && estate.members().agents().allExpired()
+                && estate.clock().now().isAfter(stopped)
+                && standsByForGood(estate);
+    }
+
     private static Duration grace(EstateState estate) {
         return estate.estate().timing().demotionGrace(estate.observation());
     }
 
-    /** How long this decision's act waits when all is well: only a city that was primary in an earlier epoch has to be {@link #settled}. */
+    /** How long this decision's act may wait when all is well: only a city that was primary in an earlier epoch has to be {@link #settled}. */
     static Duration plannedWait(EstateState estate, FailoverDecision decision) {
         return decision instanceof FailoverDecision.MarkStandby mark
                         && estate.permit() instanceof Permit.Primary former

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.agent.FenceStatus;
 import dev.siaga.adapter.etcd.Etcd;
 import dev.siaga.adapter.etcd.Grant;
 import dev.siaga.adapter.etcd.KeyValue;
@@ -15,6 +16,7 @@ import dev.siaga.adapter.etcd.Operation;
 import dev.siaga.adapter.etcd.QuorumAnswer;
 import dev.siaga.adapter.etcd.Txn;
 import dev.siaga.adapter.etcd.TxnResult;
+import dev.siaga.estate.AgentTracker;
 import dev.siaga.estate.EstateKey;
 import dev.siaga.estate.EstateState;
 import dev.siaga.estate.GivenEstate;
@@ -195,6 +197,48 @@ class PrimacyReleaseTest {
         standsBy = true;
         assertTrue(standingBy.markStandby(jakarta, 4));
         assertEquals(new Permit.Standby(4), permits.read(GivenEstate.KEY).permit());
+    }
+
+    @Test
+    void an_old_primary_whose_launchers_refuse_a_promotion_stands_by_without_the_engines_grace() {
+        long deadlinesOver = closedAndConfiguredAsStandby();
+        GivenEstate.withAgent(jakarta, true);
+
+        millis = deadlinesOver;
+        assertFalse(standingBy.markStandby(jakarta, 5), "an agent may have read the permit before it was closed");
+        millis += 1;
+        standsBy = false;
+        assertFalse(standingBy.markStandby(jakarta, 5), "somebody has undone the standby configuration");
+        standsBy = true;
+        assertTrue(standingBy.markStandby(jakarta, 5));
+    }
+
+    @Test
+    void an_old_primary_waits_for_the_engines_grace_unless_every_agent_shows_that_its_deadline_has_passed() {
+        millis = closedAndConfiguredAsStandby() + 1;
+        GivenEstate.withAgent(jakarta, false);
+        assertFalse(standingBy.markStandby(jakarta, 5), "it has no agent");
+
+        GivenEstate.withAgent(jakarta, true);
+        var pod = new AgentTracker.MemberPod("db-0", "uid", true, List.of("patroni"));
+        jakarta.members().agents().silent(pod, "no answer");
+        assertFalse(standingBy.markStandby(jakarta, 5), "its agent is silent");
+
+        var running = new FenceStatus(false, true, true, Optional.of(Duration.ofSeconds(1)));
+        jakarta.members()
+                .agents()
+                .answered(pod, running, true, jakarta.permit(), jakarta.estate().timing());
+        assertFalse(standingBy.markStandby(jakarta, 5), "its deadline is of a longer lease");
+    }
+
+    /** Answers until when an agent may go by that permit, with the fence grace. */
+    private long closedAndConfiguredAsStandby() {
+        Permit.Primary closed = new Permit.Primary(4, NOON.plusSeconds(1), true);
+        written(closed);
+        jakarta.permitSeen(closed);
+        standsBy = true;
+        var timing = jakarta.estate().timing();
+        return 1_000 + timing.lease().plus(timing.stopMargin()).toMillis();
     }
 
     @Test
