@@ -187,7 +187,7 @@ NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentR
 .PHONY: test-native
 test-native: image-bases target/test.classpath ## The plugin, the page, restarts and failovers, with the executable that make native built (EXECUTABLE=)
 	@$(NEED_EXECUTABLE)
-	@tools/install packaging >/dev/null
+	@tools/install >/dev/null
 	@SIAGA_NATIVE="$(EXECUTABLE)" $(MVN) verify -DskipITs=false -DexcludedGroups=none -Dtest=$(NATIVE_UNIT) -Dit.test=$(NATIVE_REAL)
 
 .PHONY: image-bases
