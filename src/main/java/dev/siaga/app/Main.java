@@ -15,10 +15,16 @@ public final class Main {
 
     private static final String ENOUGH = "16";
 
+    /**
+     * Without it the first log record asks the system for the machine's name, also one that no handler wants. In a native
+     * executable that fails on a virtual thread, and so does every later use of the class that was logging.
+     */
+    private static final String HOST_OF_LOGS = "jboss.host.name";
+
     Main() {}
 
     public static void main(String... arguments) {
-
+        unlessSet(HOST_OF_LOGS, System.getenv().getOrDefault("HOSTNAME", "siaga"));
         if (arguments.length == 0) {
             unlessSet(CARRIERS, ENOUGH); // read when the first virtual thread is made
             CachedResolver.install();
