@@ -181,7 +181,7 @@ test-all: preflight image-bases target/test.classpath ## All of `make test`, and
 	@tools/earlier-release $(EARLIER) >/dev/null
 	$(call run-tests, -DexcludedGroups=none -Dlabs=$(LABS), WHOLE=whole, tracing percona-operator flux cloudnativepg debezium backups)
 
-NATIVE_UNIT = UnansweredTest,SloImportTest
+NATIVE_UNIT = UnansweredTest,SloImportTest,ImportEncodingsTest,InstallOptionsTest,ListingTest,OtherCitiesTest
 NATIVE_REAL = CliIT,DoctorIT,KubeconfigIT,LauncherIT,PageIT,RotationIT,IncidentRestartIT,UnfinishedStartIT,FailoverIT,NoMoveIT
 
 .PHONY: test-native

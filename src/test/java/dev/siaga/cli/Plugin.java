@@ -41,7 +41,8 @@ public final class Plugin {
             // Tests can't change their own environment, so they name a kubeconfig by the client's property.
             Optional.ofNullable(System.getProperty("kubeconfig"))
                     .ifPresent(files -> launcher.environment().put("KUBECONFIG", files));
-            Process process = launcher.start();
+            // Two readers would mix their lines differently at each run.
+            Process process = launcher.redirectErrorStream(out == err).start();
             try {
                 Future<Long> said =
                         readers.submit(() -> process.inputReader(UTF_8).transferTo(out));
