@@ -95,6 +95,7 @@ public final class BenchMain {
             BenchLoad load = new BenchLoad.Light();
             var setup = new PgbenchSetup(run, size, progress);
             if (pgbench) {
+                PgbenchSetup.requireIdleCpu();
                 setup.prepare(asynchronous);
                 setup.prepare(patroni);
             }

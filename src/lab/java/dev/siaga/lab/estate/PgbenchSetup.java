@@ -21,11 +21,27 @@ record PgbenchSetup(Path run, BenchSize size, Progress progress) {
     private static final int HIGHEST_RATE = 480;
     private static final int REFINEMENTS = 2;
     private static final double LEAST_IDLE = 1.0 / 3;
+    private static final int SAMPLES_AT_REST = 5;
     private static final double STEADY = 0.9;
     private static final Duration SAMPLE = Duration.ofSeconds(8);
 
     static Pgbench pgbench(Databases databases) {
         return new Pgbench(databases.lab().tools().postgres().resolve("pgbench"));
+    }
+
+    /** On a slower machine the load alone would cause failovers, and that would show only after the tables are filled. */
+    static void requireIdleCpu() throws IOException, InterruptedException {
+        var most = 0.0;
+        for (var sample = 0; sample < SAMPLES_AT_REST && most < LEAST_IDLE; sample++) {
+            var cpu = CpuTimes.read();
+            Thread.sleep(SAMPLE);
+            most = Math.max(most, CpuTimes.read().idleSince(cpu));
+        }
+        if (most < LEAST_IDLE) {
+            throw new IllegalStateException(
+                    "without any load, only %.0f %% of the CPU is idle, and LOAD=pgbench needs a third under load: use a faster machine, or stop other programs"
+                            .formatted(100 * most));
+        }
     }
 
     /** Gives an estate a WAL archive and pgbench's tables. */
