@@ -145,10 +145,9 @@ public class PatroniPoller {
         nodes.placement(estate.local(), pods, seen).ifPresent(estate.health()::placed);
     }
 
-    /** It matters only while Siaga chooses between the replicas of a city whose commits wait. */
+    /** It matters only while Siaga may choose between the replicas: where commits wait, and for each new epoch. */
     private List<Member> inSwitchover(EstateState estate, List<Member> seen) {
         boolean chooses = estate.permit() instanceof Permit.Primary
-                && estate.estate().commits().synchronous()
                 && !estate.observation().standsBy()
                 && seen.stream().noneMatch(Member::seenUp)
                 && seen.stream()
