@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.ScopeType;
 
 /**
  * The plugin as a whole. Exit codes: 0 done or well, 1 refused, failed or not well, 2 the command line makes no sense. Results go to standard output, what
@@ -17,43 +16,34 @@ import picocli.CommandLine.ScopeType;
  */
 @Command(
         name = "kubectl siaga",
-        description = "Inspect and control PostgreSQL failover between Kubernetes clusters.",
-        mixinStandardHelpOptions = true,
-        scope = ScopeType.INHERIT,
-        versionProvider = Version.class,
-        synopsisSubcommandLabel = "COMMAND")
-public sealed class KubectlSiaga {
+        subcommands = {
+            StatusCommand.class,
+            ExplainCommand.class,
+            HistoryCommand.class,
+            LostCommand.class,
+            DiscardCommand.class,
+            CostCommand.class,
+            DoctorCommand.class,
+            SwitchoverCommand.class,
+            Pausing.Pause.class,
+            Pausing.Resume.class,
+            FenceCommand.class,
+            ConfirmStoppedCommand.class,
+            DrillCommand.class,
+            RestartCommand.class,
+            IncidentCommand.class,
+            SloCommand.class,
+            InstallCommand.class,
+            AdoptCommand.class,
+            QuorumCommand.class,
+            InitCommand.class,
+            UninstallCommand.class,
+            CompletionCommand.Script.class,
+            Version.Print.class,
+            CommandLine.HelpCommand.class
+        })
+public final class KubectlSiaga extends RootCommand {
     private static final String COMPLETE = "__complete";
-
-    /** With all its commands. */
-    @Command(
-            subcommands = {
-                StatusCommand.class,
-                ExplainCommand.class,
-                HistoryCommand.class,
-                LostCommand.class,
-                DiscardCommand.class,
-                CostCommand.class,
-                DoctorCommand.class,
-                SwitchoverCommand.class,
-                Pausing.Pause.class,
-                Pausing.Resume.class,
-                FenceCommand.class,
-                ConfirmStoppedCommand.class,
-                DrillCommand.class,
-                RestartCommand.class,
-                IncidentCommand.class,
-                SloCommand.class,
-                InstallCommand.class,
-                AdoptCommand.class,
-                QuorumCommand.class,
-                InitCommand.class,
-                UninstallCommand.class,
-                CompletionCommand.Script.class,
-                Version.Print.class,
-                CommandLine.HelpCommand.class
-            })
-    private static final class Whole extends KubectlSiaga {}
 
     private KubectlSiaga() {}
 
@@ -82,8 +72,8 @@ public sealed class KubectlSiaga {
         CommandLine whole = Stream.of(arguments)
                 .findFirst()
                 .flatMap(KubectlSiaga::command)
-                .map(command -> new CommandLine(new KubectlSiaga()).addSubcommand(command))
-                .orElseGet(() -> new CommandLine(new Whole()))
+                .map(command -> new CommandLine(new RootCommand()).addSubcommand(command))
+                .orElseGet(() -> new CommandLine(new KubectlSiaga()))
                 .setExecutionExceptionHandler(KubectlSiaga::explain)
                 .setCaseInsensitiveEnumValuesAllowed(true);
         return System.console() == null || !System.console().isTerminal()
@@ -93,7 +83,7 @@ public sealed class KubectlSiaga {
 
     /** Not those that tell of the others. */
     private static Optional<Class<?>> command(String word) {
-        return Stream.of(Whole.class.getAnnotation(Command.class).subcommands())
+        return Stream.of(KubectlSiaga.class.getAnnotation(Command.class).subcommands())
                 .filter(command ->
                         command != CommandLine.HelpCommand.class && command != CompletionCommand.Script.class)
                 .filter(command -> command.getAnnotation(Command.class).name().equals(word))
