@@ -61,11 +61,8 @@ record LeftDatabases(Site site) {
     }
 
     private List<Pod> withDeadline(List<Pod> pods) {
-        return Concurrently.map(
-                        pods, pod -> log(pod).filter(LeftDatabases::armed).map(_ -> pod))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
+        return Concurrently.filter(
+                pods, pod -> log(pod).filter(LeftDatabases::armed).isPresent());
     }
 
     private Optional<String> binding() {

@@ -59,10 +59,7 @@ final class OperatorRights {
                 .map(right -> right.of(estate))
                 .distinct()
                 .toList();
-        List<Right> missing =
-                Concurrently.map(needed, right -> Optional.of(right).filter(_ -> !allowed(right))).stream()
-                        .flatMap(Optional::stream)
-                        .toList();
+        List<Right> missing = Concurrently.filter(needed, right -> !allowed(right));
         Map<Boolean, List<String>> words = missing.stream()
                 .collect(Collectors.partitioningBy(
                         right -> right.namespace().equals(cluster.namespace()),

@@ -72,13 +72,12 @@ record Removal(Site site, String what, List<Removal.Target> targets) {
     }
 
     private Optional<String> left() {
-        return Concurrently.map(
+        return Concurrently.filter(
                         targets,
                         target -> target.kind()
                                 .find(site.cluster().in(target.namespace()), target.name())
-                                .map(_ -> target))
+                                .isPresent())
                 .stream()
-                .flatMap(Optional::stream)
                 .findFirst()
                 .map(target -> "the %s is still there, and kubectl describe says why".formatted(target));
     }
