@@ -29,15 +29,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** The client against a real quorum of three members with mutual TLS, which lose processes, stall and change certificates. */
 @Tag("alone") // It measures how long a call takes, and a member that doesn't run for a second loses its leadership.
 @QuarkusTest
 @TestProfile(ClientsOnly.class)
 @QuarkusTestResource(value = ThreeMembers.class, restrictToAnnotatedClass = true)
+@TestMethodOrder(OrderAnnotation.class)
 class EtcdClientIT {
     private static final Duration WITHIN = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -250,7 +254,9 @@ class EtcdClientIT {
         assertTrue(client.reached(WITHIN).isPresent(), "but for how far the own member has come");
     }
 
+    /** It runs first, because Quarkus gives a new certificate to every client that was ever made, one after the other. */
     @Test
+    @Order(1)
     void aRotatedCertificateIsReadAgain() {
         var stranger = new CertificateAuthority("stranger").client("CN=siaga");
         ThreeMembers.running().giveClient(stranger);
