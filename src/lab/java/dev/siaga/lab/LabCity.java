@@ -32,7 +32,7 @@ public final class LabCity implements AutoCloseable {
         processes = new CityProcesses(city, logs);
         controlPlane = new ControlPlane(city, processes, folder, tools);
         this.quorum = quorum;
-        nodes = new NodePool(city, run, controlPlane.pki(), tools, images, layout.nodes(city), layout.keptAddresses());
+        nodes = new NodePool(city, run, controlPlane.pki(), tools, images, layout.nodes(city));
         client = Clients.open(kubeconfig());
     }
 

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  * @param settings of Siaga, as environment variables, beside those of every lab
  * @param quorumUsers whether the quorum asks who speaks, and lets each city write only what is its own
  * @param release of Siaga, at the start
- * @param keptAddresses whether a Node remembers over a power cut which addresses it has given to Pods
  * @param defaultPolicy whether the FailoverPolicy leaves out the optional fields, instead of having short timeouts
  * @param byPlugin whether {@code kubectl siaga install} installs Siaga. The quorum then runs in Pods, and a witness is a
  *     Kubernetes cluster. Otherwise its members are processes of the hosts, which start sooner and take more kinds of faults
@@ -28,23 +27,20 @@ public record Layout(
         Map<String, String> settings,
         boolean quorumUsers,
         Release release,
-        boolean keptAddresses,
         boolean defaultPolicy,
         boolean byPlugin) {
     /** Instead of a size: a disk of 2 GB that can also stall. */
     public static final String STALLABLE = "stallable";
 
     /** The three cities of the design. */
-    public static final Layout THREE =
-            new Layout(City.ALL, Map.of(), 2, Map.of(), true, Release.THIS, false, false, false);
+    public static final Layout THREE = new Layout(City.ALL, Map.of(), 2, Map.of(), true, Release.THIS, false, false);
 
     /** Five of them, with one operator each: a machine of two processors starts no more in time. */
-    public static final Layout FIVE =
-            new Layout(City.FIVE, Map.of(), 1, Map.of(), true, Release.THIS, false, false, false);
+    public static final Layout FIVE = new Layout(City.FIVE, Map.of(), 1, Map.of(), true, Release.THIS, false, false);
 
     /** Jakarta and Bandung, with the witness in Surabaya. */
     public static final Layout TWO =
-            new Layout(City.ALL.subList(0, 2), Map.of(), 2, Map.of(), true, Release.THIS, false, false, false);
+            new Layout(City.ALL.subList(0, 2), Map.of(), 2, Map.of(), true, Release.THIS, false, false);
 
     public Layout {
         cities = List.copyOf(cities);
@@ -72,8 +68,7 @@ public record Layout(
 
     /** The same with disks that can be filled. */
     public Layout with(Map<City, String> sizes) {
-        return new Layout(
-                cities, sizes, operators, settings, quorumUsers, release, keptAddresses, defaultPolicy, byPlugin);
+        return new Layout(cities, sizes, operators, settings, quorumUsers, release, defaultPolicy, byPlugin);
     }
 
     /** Before a rewind, the guards keep no copy on a disk that is nine tenths full, as this machine's may be. */
@@ -85,43 +80,36 @@ public record Layout(
     public Layout with(String setting, String value) {
         var all = new TreeMap<>(settings);
         all.put(setting, value);
-        return new Layout(cities, disks, operators, all, quorumUsers, release, keptAddresses, defaultPolicy, byPlugin);
+        return new Layout(cities, disks, operators, all, quorumUsers, release, defaultPolicy, byPlugin);
     }
 
     /** The same with as many replicas of Siaga in each city. */
     public Layout withOperators(int replicas) {
-        return new Layout(
-                cities, disks, replicas, settings, quorumUsers, release, keptAddresses, defaultPolicy, byPlugin);
+        return new Layout(cities, disks, replicas, settings, quorumUsers, release, defaultPolicy, byPlugin);
     }
 
     /** The same with a quorum that lets everybody do everything who has a certificate. */
     public Layout withoutQuorumUsers() {
-        return new Layout(cities, disks, operators, settings, false, release, keptAddresses, defaultPolicy, byPlugin);
+        return new Layout(cities, disks, operators, settings, false, release, defaultPolicy, byPlugin);
     }
 
     /** The same but for what a lab that runs can be given: settings of Siaga, and more replicas. */
     public Layout anySiaga() {
-        return new Layout(cities, disks, 1, Map.of(), quorumUsers, release, keptAddresses, defaultPolicy, byPlugin);
-    }
-
-    /** The same for two estates on one Node. A Patroni doesn't start while another one answers at its earlier address. */
-    public Layout withKeptAddresses() {
-        return new Layout(cities, disks, operators, settings, quorumUsers, release, true, defaultPolicy, byPlugin);
+        return new Layout(cities, disks, 1, Map.of(), quorumUsers, release, defaultPolicy, byPlugin);
     }
 
     /** The same with a FailoverPolicy that has the defaults. */
     public Layout withDefaultPolicy() {
-        return new Layout(cities, disks, operators, settings, quorumUsers, release, keptAddresses, true, byPlugin);
+        return new Layout(cities, disks, operators, settings, quorumUsers, release, true, byPlugin);
     }
 
     /** The same, installed as a user does it. */
     public Layout installedByPlugin() {
-        return new Layout(cities, disks, operators, settings, quorumUsers, release, keptAddresses, defaultPolicy, true);
+        return new Layout(cities, disks, operators, settings, quorumUsers, release, defaultPolicy, true);
     }
 
     /** The same with another release of Siaga. */
     public Layout with(Release other) {
-        return new Layout(
-                cities, disks, operators, settings, quorumUsers, other, keptAddresses, defaultPolicy, byPlugin);
+        return new Layout(cities, disks, operators, settings, quorumUsers, other, defaultPolicy, byPlugin);
     }
 }

@@ -37,18 +37,18 @@ final class NodePool implements AutoCloseable {
     private Optional<KubernetesClient> cloud = Optional.empty();
     private boolean dnsDown;
 
-    NodePool(City city, Folder run, CityPki pki, Tools tools, Path images, int count, boolean keptAddresses) {
+    NodePool(City city, Folder run, CityPki pki, Tools tools, Path images, int count) {
         this.city = city;
         this.run = run;
         this.tools = tools;
         this.images = images;
         this.count = count;
         folder = run.folder(city.name());
-        IntStream.rangeClosed(1, count).forEach(node -> configure(node, pki, keptAddresses));
+        IntStream.rangeClosed(1, count).forEach(node -> configure(node, pki));
         logs = new PodLogs(city.name(), onEach("log/pods"), run.folder("logs").path());
     }
 
-    private void configure(int node, CityPki pki, boolean keptAddresses) {
+    private void configure(int node, CityPki pki) {
         var own = folder.folder("node-" + node);
         var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         var words = Map.of(
@@ -58,8 +58,6 @@ final class NodePool implements AutoCloseable {
                 city.dnsIp(),
                 "pods",
                 "10.%d.%d.0/24".formatted(city.number(), node),
-                "addresses",
-                keptAddresses ? "/var/lib/cni/networks" : "/run/addresses",
                 "files",
                 Long.toString(system.getMaxFileDescriptorCount()));
         for (String file : List.of("containerd.toml", "kubelet.yaml", "kube-proxy.yaml")) {

@@ -108,13 +108,7 @@ public final class SingleCity implements AutoCloseable {
     public static SingleCity startWithNodes(Path runFolder, Path images, int nodes) {
         var single = startWithControllers(runFolder);
         single.nodes = Optional.of(new NodePool(
-                City.JAKARTA,
-                Folder.at(runFolder),
-                single.controlPlane.pki(),
-                Tools.installed(),
-                images,
-                nodes,
-                false));
+                City.JAKARTA, Folder.at(runFolder), single.controlPlane.pki(), Tools.installed(), images, nodes));
         single.nodes.orElseThrow().start(single.processes);
         return single;
     }

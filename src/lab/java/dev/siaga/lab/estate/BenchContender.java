@@ -106,7 +106,7 @@ sealed interface BenchContender {
      *
      * @param commitsWait whether Patroni's synchronous mode is on
      */
-    record Stretched(RunningEstate running, StretchedEstate estate, boolean commitsWait) implements BenchContender {
+    record Stretched(StretchedEstate estate, boolean commitsWait) implements BenchContender {
         @Override
         public void begin() {
             estate.commitsWait(commitsWait);
@@ -151,9 +151,11 @@ sealed interface BenchContender {
 
         @Override
         public City settle() {
-            running.undoFaults();
+            var lab = estate.lab();
+            lab.healAll();
+            City.ALL.stream().filter(city -> !lab.hasPower(city)).forEach(city -> lab.restore(city.name()));
             estate.awaitStreaming(TO_SETTLE);
-            running.lab().quorum().makeWhole();
+            lab.quorum().makeWhole();
             return estate.awaitPrimary().city();
         }
     }

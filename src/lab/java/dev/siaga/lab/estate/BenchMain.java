@@ -4,11 +4,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.siaga.lab.City;
 import dev.siaga.lab.Distance;
+import dev.siaga.lab.Lab;
 import dev.siaga.lab.Layout;
 import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.Strain;
 import dev.siaga.lab.client.Journal;
+import dev.siaga.lab.maker.Maker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,8 +25,8 @@ import java.util.stream.Collectors;
 
 /**
  * {@code make bench-failover}: every fault on Siaga's estate, whose commits wait for other cities or don't, and on a Patroni cluster stretched over the same three
- * cities, in turns, so many rounds. Both stand all the time; only the one that is measured has clients. Arguments: run folder, rounds,
- * the load, pgbench's rate (0: find it), the size, and which scenarios to play if not all.
+ * cities, so many rounds. The two run one after the other, each in a lab of its own: side by side, every power cut would make both fail over on
+ * the same processors. Arguments: run folder, rounds, the load, pgbench's rate (0: find it), the size, and which scenarios to play if not all.
  */
 public final class BenchMain {
     private static final Duration PATIENCE = Duration.ofSeconds(150);
@@ -34,37 +36,31 @@ public final class BenchMain {
     private record Series(BenchScenario scenario, String contender) {}
 
     private final Path run;
-    private final Progress progress;
+    private final Progress progress = Progress.printing();
     private final List<BenchScenario> scenarios;
-    private final List<BenchContender> contenders;
-    private final BenchLoad load;
+    private final int rounds;
     private final BenchSize size;
+    private final PgbenchSetup setup;
+    private final CommitCosts commitCosts;
     private final Map<Series, List<BenchTrial>> trials = new HashMap<>();
 
-    private BenchMain(
-            Path run,
-            Progress progress,
-            List<BenchScenario> scenarios,
-            List<BenchContender> contenders,
-            BenchLoad load,
-            BenchSize size) {
-        this.size = size;
-        this.load = load;
+    private BenchMain(Path run, int rounds, BenchSize size, List<BenchScenario> scenarios) {
         this.run = run;
-        this.progress = progress;
+        this.rounds = rounds;
+        this.size = size;
         this.scenarios = scenarios;
-        this.contenders = contenders;
+        setup = new PgbenchSetup(run, size, progress);
+        commitCosts = new CommitCosts(run, progress);
     }
 
     /** Exits with 1 when an invariant was broken, or nothing could be measured. */
     public static void main(String[] args) {
-        Program.end(() -> measure(
-                Path.of(args[0]).toAbsolutePath(),
-                Integer.parseInt(args[1]),
-                usesPgbench(args[2]),
-                Integer.parseInt(args[3]),
-                BenchSize.named(args[4]),
-                BenchScenario.named(List.of(args).subList(5, args.length))));
+        Program.end(() -> new BenchMain(
+                        Path.of(args[0]).toAbsolutePath(),
+                        Integer.parseInt(args[1]),
+                        BenchSize.named(args[4]),
+                        BenchScenario.named(List.of(args).subList(5, args.length)))
+                .measure(usesPgbench(args[2]), Integer.parseInt(args[3])));
     }
 
     private static boolean usesPgbench(String load) {
@@ -75,59 +71,66 @@ public final class BenchMain {
         };
     }
 
-    private static boolean measure(
-            Path run, int rounds, boolean pgbench, int rate, BenchSize size, List<BenchScenario> scenarios)
-            throws Exception {
+    private boolean measure(boolean pgbench, int rate) throws Exception {
         if (size == BenchSize.LARGE && !pgbench) {
             throw new IllegalArgumentException("SIZE=large needs LOAD=pgbench");
         }
-        var progress = Progress.printing();
         Strain.ofMachine(); // it samples from the first call on
-        // Patroni alone has no user there, and shares the quorum. One operator in each city: elsewhere its replicas
-        // have processors of their own.
-        var layout = Layout.THREE.withoutQuorumUsers().withOperators(1).withKeptAddresses();
-        // While the second estate starts and both restart, a short permit would expire by itself.
-        try (var running = RunningEstate.start(run, layout.withDefaultPolicy(), progress);
-                var stretched = besides(running, progress)) {
+        var load = measureSiaga(pgbench, rate);
+        measureStretched(pgbench, load);
+        commitCosts.print();
+        return report(load);
+    }
+
+    /** Answers the load, which the stretched cluster gets too. */
+    private BenchLoad measureSiaga(boolean pgbench, int rate) throws Exception {
+        // One operator in each city: elsewhere its replicas have processors of their own. The default policy comes
+        // first, because a short permit would expire while the tables are filled.
+        var layout = Layout.THREE.withOperators(1).withDefaultPolicy();
+        try (var running = RunningEstate.start(run.resolve("siaga"), layout, progress)) {
+            running.judges().close(); // each trial brings its own clients
             var asynchronous = new BenchContender.Siaga(running, false);
             var synchronous = new BenchContender.Siaga(running, true);
-            var patroni = new BenchContender.Stretched(running, stretched, false);
-            BenchLoad load = new BenchLoad.Light();
-            var setup = new PgbenchSetup(run, size, progress);
             if (pgbench) {
                 PgbenchSetup.requireIdleCpu();
                 setup.prepare(asynchronous);
-                setup.prepare(patroni);
             }
             progress.say("the policy is the one that kubectl siaga init writes: " + InitPolicy.apply(running.lab()));
-            if (pgbench) {
-                load = new BenchLoad.Heavy(rate > 0 ? rate : setup.highestRate(synchronous));
-            }
-            var bench =
-                    new BenchMain(run, progress, scenarios, List.of(asynchronous, synchronous, patroni), load, size);
-            bench.rounds(rounds);
+            BenchLoad load = pgbench
+                    ? new BenchLoad.Heavy(rate > 0 ? rate : setup.highestRate(synchronous))
+                    : new BenchLoad.Light();
+            playRounds(List.of(asynchronous, synchronous), load);
             if (!pgbench) {
-                new CommitCosts(run, progress)
-                        .measure(synchronous, new BenchContender.Stretched(running, stretched, true));
+                commitCosts.measure(synchronous);
             }
-            return bench.report();
+            return load;
         }
     }
 
-    /** Each trial brings its own clients, and these would take the processors that the second estate needs to start. */
-    private static StretchedEstate besides(RunningEstate running, Progress progress) throws Exception {
-        running.judges().close();
-        return StretchedEstate.deploy(running.lab(), progress);
+    private void measureStretched(boolean pgbench, BenchLoad load) throws Exception {
+        // Patroni has no user at the quorum.
+        var layout = Layout.THREE.withoutQuorumUsers();
+        try (var lab = Lab.start(run.resolve("stretched"), LabImages.withoutSiaga(Maker.MANIFESTS), layout, progress)) {
+            var estate = StretchedEstate.deploy(lab, progress);
+            var patroni = new BenchContender.Stretched(estate, false);
+            if (pgbench) {
+                setup.prepare(patroni);
+            }
+            playRounds(List.of(patroni), load);
+            if (!pgbench) {
+                commitCosts.measure(new BenchContender.Stretched(estate, true));
+            }
+        }
     }
 
-    private void rounds(int rounds) throws Exception {
-        progress.say("both estates stand; they and their cities take %d MiB".formatted(Footprint.mebibytes()));
+    private void playRounds(List<BenchContender> contenders, BenchLoad load) throws Exception {
+        progress.say("the estate and its cities take %d MiB".formatted(Footprint.mebibytes()));
         for (var round = 1; round <= rounds; round++) {
             for (BenchScenario scenario : scenarios) {
                 // Who comes first changes, so that neither always meets a machine that has rested.
                 for (BenchContender contender : round % 2 == 1 ? contenders : contenders.reversed()) {
                     progress.say("ROUND %d of %d: %s, %s".formatted(round, rounds, scenario.title(), contender.name()));
-                    var trial = trial(scenario, contender, round);
+                    var trial = trial(scenario, contender, load, round);
                     trials.computeIfAbsent(new Series(scenario, contender.name()), _ -> new ArrayList<>())
                             .add(trial);
                     progress.say("TRIAL name=%s estate=%s round=%d %s"
@@ -137,8 +140,9 @@ public final class BenchMain {
         }
     }
 
-    private BenchTrial trial(BenchScenario scenario, BenchContender contender, int round) throws Exception {
-        contenders.forEach(BenchContender::settle);
+    private BenchTrial trial(BenchScenario scenario, BenchContender contender, BenchLoad load, int round)
+            throws Exception {
+        contender.settle();
         KeptCopies.remove(contender.databases().lab());
         contender.begin();
         var primary = contender.settle();
@@ -215,7 +219,7 @@ public final class BenchMain {
         }
     }
 
-    private boolean report() {
+    private boolean report(BenchLoad load) {
         var sound = true;
         for (BenchScenario scenario : scenarios) {
             var verdict = load.verdict(

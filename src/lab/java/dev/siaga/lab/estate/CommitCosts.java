@@ -9,27 +9,40 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 
 /**
  * What a commit costs a client beside the primary where it waits for another city, with so much distance between the cities: on Siaga's estate, and on the stretched
  * Patroni in its synchronous mode.
  */
-record CommitCosts(Path run, Progress progress) {
+final class CommitCosts {
     /** How long a question takes to another city and back: a city nearby, one of the same island, and one of the same country. */
     private static final List<Duration> WAYS =
             List.of(Duration.ofMillis(5), Duration.ofMillis(15), Duration.ofMillis(60));
 
     private static final int ROWS = 200;
 
-    void measure(BenchContender siaga, BenchContender stretched) throws IOException {
+    private final Path run;
+    private final Progress progress;
+    private final Map<Duration, StringJoiner> figures = new TreeMap<>();
+
+    CommitCosts(Path run, Progress progress) {
+        this.run = run;
+        this.progress = progress;
+    }
+
+    void measure(BenchContender contender) throws IOException {
         for (Duration way : WAYS) {
-            System.out.printf(
-                    Locale.ROOT,
-                    "RESULT name=commit-%dms synchronous_commit_ms=%.1f stretched_commit_ms=%.1f%n",
-                    way.toMillis(),
-                    median(siaga, way),
-                    median(stretched, way));
+            figures.computeIfAbsent(way, _ -> new StringJoiner(" "))
+                    .add(String.format(Locale.ROOT, "%s_commit_ms=%.1f", contender.name(), median(contender, way)));
         }
+    }
+
+    void print() {
+        figures.forEach(
+                (way, measured) -> System.out.println("RESULT name=commit-" + way.toMillis() + "ms " + measured));
     }
 
     private double median(BenchContender contender, Duration way) throws IOException {
