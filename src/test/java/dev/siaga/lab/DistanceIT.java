@@ -12,10 +12,11 @@ import org.junit.jupiter.api.Test;
 class DistanceIT {
     private static final List<City> TWO = List.of(City.JAKARTA, City.BANDUNG);
     private static final String ANSWER = """
-            import socket
+            import hashlib, socket
             server = socket.create_server(('%s', 7001))
             while True:
                 talk, _ = server.accept()
+                talk.sendall(hashlib.file_digest(talk.makefile('rb'), 'sha256').digest())
                 talk.close()
             """;
     /** The quickest of several: a busy machine only adds time. */
@@ -27,6 +28,34 @@ class DistanceIT {
                 return time.monotonic() - begun
             print(min(took() for _ in range(9)) * 1000)
             """;
+
+    private static final String SEND = """
+            import hashlib, os, socket
+            sent = os.urandom(16 << 20)
+            talk = socket.create_connection(('%s', 7001), 2)
+            talk.settimeout(60)
+            talk.sendall(sent)
+            talk.shutdown(socket.SHUT_WR)
+            assert talk.recv(32) == hashlib.sha256(sent).digest()
+            """;
+
+    @Test
+    void a_segment_of_wal_arrives_whole_and_nothing_leaves_an_unplugged_city() throws Exception {
+        var network = Network.create(TWO);
+        var answers = listen();
+        try (var distance = Distance.between(TWO, Duration.ofMillis(15))) {
+            var send = in(City.JAKARTA, SEND.formatted(City.BANDUNG.hostIp()));
+            Command.run(send);
+
+            distance.unplug(City.JAKARTA);
+
+            String said = Command.attempt(send).output();
+            assertTrue(said.contains("timed out"), said);
+        } finally {
+            answers.destroyForcibly();
+            network.remove();
+        }
+    }
 
     @Test
     void a_question_from_city_to_city_takes_as_much_longer_as_the_way_and_no_longer_afterwards() throws Exception {
