@@ -17,6 +17,10 @@ record PgbenchSetup(Path run, BenchSize size, Progress progress) {
     private static final String PARAMETERS = """
             {"postgresql": {"parameters": {"max_connections": 100, "archive_mode": "on",
              "archive_command": "mkdir -p ../archive && gzip -1 <%p >../archive/%f.gz"}}}""";
+    /** While all members write the tables at once, an API server can take longer than the fast profile allows. */
+    private static final String STANDARD_TIMEOUTS = "{\"ttl\": 30, \"retry_timeout\": 10}";
+
+    private static final String FAST_TIMEOUTS = "{\"ttl\": 20, \"retry_timeout\": 3}";
     private static final int LOWEST_RATE = 30;
     private static final int HIGHEST_RATE = 480;
     private static final int REFINEMENTS = 2;
@@ -48,6 +52,7 @@ record PgbenchSetup(Path run, BenchSize size, Progress progress) {
     void prepare(BenchContender contender) throws Exception {
         var databases = contender.databases();
         contender.settle();
+        configure(databases, STANDARD_TIMEOUTS);
         configure(databases, size.configuration());
         // Before the archive and fsync, which would only make this slower.
         pgbench(databases).initialize(databases.awaitPrimary().address(), size.scale());
@@ -68,6 +73,7 @@ record PgbenchSetup(Path run, BenchSize size, Progress progress) {
                 .forEach(PgbenchSetup::restart);
         restart(primary);
         contender.settle();
+        configure(databases, FAST_TIMEOUTS);
         progress.say("%s: a WAL archive and pgbench's tables are ready".formatted(contender.name()));
     }
 
