@@ -25,6 +25,9 @@ record PgbenchSetup(Path run, BenchSize size, Progress progress) {
     private static final int HIGHEST_RATE = 480;
     private static final int REFINEMENTS = 2;
     private static final double LEAST_IDLE = 1.0 / 3;
+    /** With half of two cores idle, the clients' logins alone have stopped the primary's Patroni for longer than its timeout. */
+    private static final double LEAST_IDLE_AT_REST = 0.6;
+
     private static final int SAMPLES_AT_REST = 5;
     private static final double STEADY = 0.9;
     private static final Duration SAMPLE = Duration.ofSeconds(8);
@@ -36,15 +39,15 @@ record PgbenchSetup(Path run, BenchSize size, Progress progress) {
     /** On a slower machine the load alone would cause failovers, and that would show only after the tables are filled. */
     static void requireIdleCpu() throws IOException, InterruptedException {
         var most = 0.0;
-        for (var sample = 0; sample < SAMPLES_AT_REST && most < LEAST_IDLE; sample++) {
+        for (var sample = 0; sample < SAMPLES_AT_REST && most < LEAST_IDLE_AT_REST; sample++) {
             var cpu = CpuTimes.read();
             Thread.sleep(SAMPLE);
             most = Math.max(most, CpuTimes.read().idleSince(cpu));
         }
-        if (most < LEAST_IDLE) {
+        if (most < LEAST_IDLE_AT_REST) {
             throw new IllegalStateException(
-                    "without any load, only %.0f %% of the CPU is idle, and LOAD=pgbench needs a third under load: use a faster machine, or stop other programs"
-                            .formatted(100 * most));
+                    "without any load, only %.0f %% of the CPU is idle, and LOAD=pgbench needs %.0f %%: use a faster machine, or stop other programs"
+                            .formatted(100 * most, 100 * LEAST_IDLE_AT_REST));
         }
     }
 
@@ -118,6 +121,11 @@ record PgbenchSetup(Path run, BenchSize size, Progress progress) {
             } else {
                 bad = middle;
             }
+        }
+        if (good == LOWEST_RATE && !isSteady(contender, good)) {
+            throw new IllegalStateException(
+                    "even %d transactions a second leave less than a third of the CPU idle: use a faster machine, or name a RATE"
+                            .formatted(good));
         }
         return good;
     }
