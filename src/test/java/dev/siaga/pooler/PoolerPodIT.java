@@ -69,12 +69,9 @@ class PoolerPodIT {
     @Test
     void a_pause_holds_back_writers_on_their_connections_and_no_reader() throws Exception {
         try (var orders = pgbouncer.connect("orders");
-                var odd = pgbouncer.connect(ODD_NAME);
+                var odd = pgbouncer.connectSlowly(ODD_NAME);
                 var reports = pgbouncer.connect("reports")) {
             String before = answer(ask(orders, "pg_backend_pid()"));
-            // PgBouncer can take a database of the entry * off its list during the first login. The next one lists it
-            // again.
-            pgbouncer.connect(ODD_NAME).close();
 
             run(pod, PoolerPod::pause);
             var held = List.of(ask(orders, "pg_backend_pid()"), ask(odd, "1"));
@@ -134,7 +131,6 @@ class PoolerPodIT {
         try (var open = pgbouncer.connect("orders")) {
             open.setAutoCommit(false);
             answer(ask(open, "1"));
-            pgbouncer.connect(ODD_NAME).close();
             try (var odd = pgbouncer.connect(ODD_NAME)) {
                 answer(ask(odd, "1"));
                 run(pod, PoolerPod::pause);
@@ -148,17 +144,16 @@ class PoolerPodIT {
 
             assertEquals("2", answer(ask(open, "2")));
             var next = new FutureTask<>(() -> {
-                try (var odd = pgbouncer.connect(ODD_NAME)) {
+                try (var odd = pgbouncer.connectSlowly(ODD_NAME)) {
                     return answer(ask(odd, "1"));
                 }
             });
             Thread.startVirtualThread(next);
             if (restarted) {
                 await().atMost(SOON).until(() -> {
-                    run(resuming, PoolerPod::poll);
-                    return resuming.mayBePaused();
+                    run(resuming, resuming.mayBePaused() ? PoolerPod::resume : PoolerPod::poll);
+                    return next.isDone();
                 });
-                run(resuming, PoolerPod::resume);
             }
             assertEquals("1", answer(next));
         }

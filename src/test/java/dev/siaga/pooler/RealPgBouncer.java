@@ -7,6 +7,7 @@ import dev.siaga.lab.CertificateAuthority;
 import dev.siaga.lab.Command;
 import dev.siaga.lab.Credentials;
 import dev.siaga.lab.Tools;
+import dev.siaga.operator.OperatorClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +21,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.postgresql.plugin.AuthenticationPlugin;
+import org.postgresql.plugin.AuthenticationRequestType;
 
 /** A real PgBouncer before a real PostgreSQL. Its own hosts file lets the names of Siaga's Services lead there. */
 final class RealPgBouncer implements AutoCloseable {
@@ -117,9 +120,26 @@ final class RealPgBouncer implements AutoCloseable {
     }
 
     Connection connect(String database) throws SQLException {
+        return DriverManager.getConnection(url(database) + "&password=app");
+    }
+
+    /** PgBouncer looks for unused databases three times a second, and doesn't count a client that is logging in. */
+    Connection connectSlowly(String database) throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:6441/%s?user=postgres&password=app&prepareThreshold=0"
-                        .formatted(URLEncoder.encode(database, StandardCharsets.UTF_8)));
+                url(database) + "&authenticationPluginClassName=" + SlowPassword.class.getName());
+    }
+
+    public static final class SlowPassword implements AuthenticationPlugin {
+        @Override
+        public char[] getPassword(AuthenticationRequestType type) {
+            OperatorClock.SYSTEM.sleep(Duration.ofSeconds(1));
+            return "app".toCharArray();
+        }
+    }
+
+    private static String url(String database) {
+        return "jdbc:postgresql://127.0.0.1:6441/%s?user=postgres&prepareThreshold=0"
+                .formatted(URLEncoder.encode(database, StandardCharsets.UTF_8));
     }
 
     void signal(String name) {

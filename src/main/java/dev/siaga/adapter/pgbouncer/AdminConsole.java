@@ -49,6 +49,23 @@ public final class AdminConsole {
 
     /** A database that only the entry {@code *} names is listed only while it has a connection. */
     public List<Database> databases() throws IOException {
+        List<Map<String, String>> pools = rows("SHOW POOLS");
+        List<Database> listed = listed();
+        // PgBouncer takes such a database off its list during a slow login, although the client stays. ENABLE lists it
+        // again, and changes nothing else: a disabled database lets no client in.
+        Set<String> missing = pools.stream()
+                .filter(pool -> isSet(pool, "cl_active") || isSet(pool, "cl_waiting"))
+                .map(pool -> pool.get("database"))
+                .filter(name -> listed.stream().map(Database::name).noneMatch(name::equals))
+                .collect(Collectors.toSet());
+        if (missing.isEmpty()) {
+            return listed;
+        }
+        answer(sendForEach("ENABLE", missing, TIMEOUT));
+        return listed();
+    }
+
+    private List<Database> listed() throws IOException {
         return rows("SHOW DATABASES").stream()
                 .map(row -> new Database(row.get("name"), row.get("host"), isSet(row, "paused")))
                 .toList();
