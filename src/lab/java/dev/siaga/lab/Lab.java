@@ -249,6 +249,18 @@ public final class Lab implements AutoCloseable {
                 .ifPresentOrElse(LabWitness::powerOn, () -> city(city).powerOn(progress));
     }
 
+    /** Every link works again, and every city has DNS and power. */
+    public void restoreAll() {
+        healAll();
+        layout.witness().filter(place -> !hasPower(place)).ifPresent(place -> restore(place.name()));
+        for (City city : everyCity()) {
+            city(city.name()).dnsDown(false);
+            if (!city(city.name()).hasPower()) {
+                restore(city.name());
+            }
+        }
+    }
+
     public void cut(String one, String other) {
         network.cut(City.named(one), City.named(other));
     }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The roads between cities without anything at their ends but a listener. */
@@ -39,10 +41,23 @@ class DistanceIT {
             assert talk.recv(32) == hashlib.sha256(sent).digest()
             """;
 
+    private Network network;
+    private Process answers;
+
+    @BeforeEach
+    void connect() throws IOException, InterruptedException {
+        network = Network.create(TWO);
+        answers = listen();
+    }
+
+    @AfterEach
+    void disconnect() {
+        answers.destroyForcibly();
+        network.remove();
+    }
+
     @Test
     void a_segment_of_wal_arrives_whole_and_nothing_leaves_an_unplugged_city() throws Exception {
-        var network = Network.create(TWO);
-        var answers = listen();
         try (var distance = Distance.between(TWO, Duration.ofMillis(15))) {
             var send = in(City.JAKARTA, SEND.formatted(City.BANDUNG.hostIp()));
             Command.run(send);
@@ -51,27 +66,17 @@ class DistanceIT {
 
             String said = Command.attempt(send).output();
             assertTrue(said.contains("timed out"), said);
-        } finally {
-            answers.destroyForcibly();
-            network.remove();
         }
     }
 
     @Test
     void a_question_from_city_to_city_takes_as_much_longer_as_the_way_and_no_longer_afterwards() throws Exception {
-        var network = Network.create(TWO);
-        var answers = listen();
-        try {
-            try (var _ = Distance.between(TWO, Duration.ofMillis(200))) {
-                var far = ask();
-                assertTrue(far >= 200 && far < 300, "there and back: " + far + " ms");
-            }
-            var near = ask();
-            assertTrue(near < 20, "without the distance: " + near + " ms");
-        } finally {
-            answers.destroyForcibly();
-            network.remove();
+        try (var _ = Distance.between(TWO, Duration.ofMillis(200))) {
+            var far = ask();
+            assertTrue(far >= 200 && far < 300, "there and back: " + far + " ms");
         }
+        var near = ask();
+        assertTrue(near < 20, "without the distance: " + near + " ms");
     }
 
     private static Process listen() throws IOException, InterruptedException {

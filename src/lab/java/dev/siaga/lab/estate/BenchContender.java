@@ -152,8 +152,7 @@ sealed interface BenchContender {
         @Override
         public City settle() {
             var lab = estate.lab();
-            lab.healAll();
-            City.ALL.stream().filter(city -> !lab.hasPower(city)).forEach(city -> lab.restore(city.name()));
+            lab.restoreAll();
             estate.awaitStreaming(TO_SETTLE);
             lab.quorum().makeWhole();
             return estate.awaitPrimary().city();

@@ -213,17 +213,7 @@ public record RunningEstate(Lab lab, Estate estate, Policies policies, Judges ju
 
     /** Every road is open, every city has power and its operators are back. */
     public void undoFaults() {
-        lab.healAll();
-        lab.layout()
-                .witness()
-                .filter(witness -> !lab.hasPower(witness))
-                .ifPresent(witness -> lab.restore(witness.name()));
-        for (City city : lab.everyCity()) {
-            lab.city(city.name()).dnsDown(false);
-            if (!lab.city(city.name()).hasPower()) {
-                lab.restore(city.name());
-            }
-        }
+        lab.restoreAll();
         lab.everyCity().forEach(city -> lab.operator(city.name()).restore());
     }
 
