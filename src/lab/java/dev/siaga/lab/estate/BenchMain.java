@@ -72,9 +72,6 @@ public final class BenchMain {
     }
 
     private boolean measure(boolean pgbench, int rate) throws Exception {
-        if (size == BenchSize.LARGE && !pgbench) {
-            throw new IllegalArgumentException("SIZE=large needs LOAD=pgbench");
-        }
         Strain.ofMachine(); // it samples from the first call on
         var load = measureSiaga(pgbench, rate);
         measureStretched(pgbench, load);
@@ -93,6 +90,8 @@ public final class BenchMain {
             var synchronous = new BenchContender.Siaga(running, true);
             if (pgbench) {
                 PgbenchSetup.requireIdleCpu();
+            }
+            if (needsTables(pgbench)) {
                 setup.prepare(asynchronous);
             }
             progress.say("the policy is the one that kubectl siaga init writes: " + InitPolicy.apply(running.lab()));
@@ -100,7 +99,7 @@ public final class BenchMain {
                     ? new BenchLoad.Heavy(rate > 0 ? rate : setup.highestRate(synchronous))
                     : new BenchLoad.Light();
             playRounds(List.of(asynchronous, synchronous), load);
-            if (!pgbench) {
+            if (!needsTables(pgbench)) {
                 commitCosts.measure(synchronous);
             }
             return load;
@@ -113,14 +112,18 @@ public final class BenchMain {
         try (var lab = Lab.start(run.resolve("stretched"), LabImages.withoutSiaga(Maker.MANIFESTS), layout, progress)) {
             var estate = StretchedEstate.deploy(lab, progress);
             var patroni = new BenchContender.Stretched(estate, false);
-            if (pgbench) {
+            if (needsTables(pgbench)) {
                 setup.prepare(patroni);
             }
             playRounds(List.of(patroni), load);
-            if (!pgbench) {
+            if (!needsTables(pgbench)) {
                 commitCosts.measure(new BenchContender.Stretched(estate, true));
             }
         }
+    }
+
+    private boolean needsTables(boolean pgbench) {
+        return pgbench || size == BenchSize.LARGE;
     }
 
     private void playRounds(List<BenchContender> contenders, BenchLoad load) throws Exception {

@@ -29,6 +29,7 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         synchronous(verdict);
         verdict.tell("Siaga: longest outage of a client, s", "siaga_outage_max_s", siaga.longestOutage())
                 .tell("stretched: longest outage of a client, s", "stretched_outage_max_s", stretched.longestOutage());
+        rejoins(verdict);
         losses(verdict);
         writers(verdict);
         return verdict.tell("rounds", "runs", siaga.trials().size());
@@ -42,6 +43,7 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         tellTimes(verdict, "stretched", stretched);
         compareThroughput(verdict, "siaga", siaga, 0.35);
         compareThroughput(verdict, "synchronous", synchronous, 0.15);
+        rejoins(verdict);
         losses(verdict);
         writers(verdict);
         return verdict.tell("rounds", "runs", siaga.trials().size());
@@ -52,11 +54,14 @@ record BenchReport(BenchScenario scenario, BenchFigures siaga, BenchFigures sync
         verdict.tell(name + ": no writes, median, s", name + "_median_s", figures.median())
                 .tell(name + ": until 90 % throughput, median, s", name + "_throughput_s", back.median())
                 .tell(name + ": the same at most, s", name + "_throughput_max_s", back.max())
-                .tell(
-                        name + ": until the old primary streams again, median, s",
-                        name + "_rejoin_s",
-                        figures.medianRejoin())
                 .tell(name + ": errors of clients", name + "_errors", figures.clientErrors());
+    }
+
+    private void rejoins(Verdict verdict) {
+        var what = ": until the old primary streams again, median, s";
+        verdict.tell("siaga" + what, "siaga_rejoin_s", siaga.medianRejoin())
+                .tell("synchronous" + what, "synchronous_rejoin_s", synchronous.medianRejoin())
+                .tell("stretched" + what, "stretched_rejoin_s", stretched.medianRejoin());
     }
 
     private void compareThroughput(Verdict verdict, String name, BenchFigures figures, double aimOfPowerCut) {
