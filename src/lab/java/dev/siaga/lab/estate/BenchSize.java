@@ -57,7 +57,7 @@ enum BenchSize {
     /** Returns when the standbys have received it. With more lag, neither Patroni nor Siaga might promote any of them. */
     void burst(DatabaseMember primary) throws SQLException {
         if (this == LARGE) {
-            Superuser.run(primary, "orders", BURST);
+            Superuser.runLong(primary, BURST);
             String received = "SELECT bool_and(flush_lsn >= '%s') FROM pg_stat_replication"
                     .formatted(Superuser.ask(primary, "SELECT pg_current_wal_lsn()"));
             Patience.until(

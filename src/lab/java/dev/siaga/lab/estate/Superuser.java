@@ -36,7 +36,16 @@ public final class Superuser {
 
     /** Runs a statement that answers nothing. */
     static void run(DatabaseMember member, String database, String sql) throws SQLException {
-        try (var connection = at(member, database);
+        execute(at(member, database), sql);
+    }
+
+    /** The same for a statement that writes much, which can take minutes on a busy machine. */
+    static void runLong(DatabaseMember member, String sql) throws SQLException {
+        execute(connect(member, ORDERS, "socketTimeout=300"), sql);
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (connection;
                 var statement = connection.createStatement()) {
             statement.execute(sql);
         }
