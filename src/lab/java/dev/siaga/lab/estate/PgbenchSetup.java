@@ -14,9 +14,10 @@ import java.util.stream.Stream;
 
 /** Prepares the estates for pgbench, and finds the highest steady rate that leaves a third of the CPU idle. */
 record PgbenchSetup(Path run, BenchSize size, Progress progress) {
+    /** Before a rewind Patroni runs the command too, in another working directory. */
     private static final String PARAMETERS = """
             {"postgresql": {"parameters": {"max_connections": 100, "archive_mode": "on",
-             "archive_command": "mkdir -p ../archive && gzip -1 <%p >../archive/%f.gz"}}}""";
+             "archive_command": "to=$(dirname %p)/../../archive; mkdir -p $to && gzip -1 <%p >$to/%f.gz"}}}""";
     /** While all members write the tables at once, an API server can take longer than the fast profile allows. */
     private static final String STANDARD_TIMEOUTS = "{\"ttl\": 30, \"retry_timeout\": 10}";
 
