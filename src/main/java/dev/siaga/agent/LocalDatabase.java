@@ -40,6 +40,18 @@ final class LocalDatabase {
               AND (SELECT count(*) FROM clients) + 3 >= current_setting('max_connections')::int
                 - (SELECT sum(setting::int) FROM pg_settings WHERE name LIKE '%reserved_connections')""";
 
+    /** A shutdown waits until each segment is archived, but soon gives up on an archive that fails. */
+    private static final String ARCHIVER_BEHIND = """
+            SELECT current_setting('archive_mode') <> 'off'
+              AND coalesce(last_failed_time, '-infinity') <= coalesce(last_archived_time, '-infinity')
+              AND EXISTS (SELECT FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready')
+            FROM pg_stat_archiver""";
+
+    /** Half of the time that the operator waits. The rest is for the checkpoint. */
+    private static final Duration FOR_ARCHIVER = Duration.ofSeconds(30);
+
+    private static final Duration ARCHIVER_POLL = Duration.ofMillis(200);
+
     private final Path socket;
     private final StallWatch stalls;
     private final SharedQuery<ObjectNode> queries;
@@ -97,9 +109,13 @@ final class LocalDatabase {
         return new IOException(why);
     }
 
-    /** Returns when it has ended. */
-    void checkpoint() throws IOException {
+    /** Does the work of a shutdown while clients can still commit: it lets the archiver catch up, and runs a checkpoint. */
+    void checkpoint() throws IOException, InterruptedException {
         try (var session = new LocalSession(socket, false)) {
+            long began = System.nanoTime();
+            while (session.ask(ARCHIVER_BEHIND).contains("t") && System.nanoTime() - began < FOR_ARCHIVER.toNanos()) {
+                Thread.sleep(ARCHIVER_POLL);
+            }
             session.ask("CHECKPOINT");
         }
     }

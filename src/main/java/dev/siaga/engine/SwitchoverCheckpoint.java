@@ -60,7 +60,8 @@ public class SwitchoverCheckpoint {
         }
         return last.get().isDone()
                 ? Optional.empty()
-                : Optional.of("the primary runs a CHECKPOINT first, so that its shutdown is short");
+                : Optional.of(
+                        "the primary archives its WAL and runs a CHECKPOINT first, so that its shutdown is short");
     }
 
     private long run(EstateView estate, Pod primary) {

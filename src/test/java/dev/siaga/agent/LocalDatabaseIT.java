@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.adapter.agent.DatabaseStatus;
@@ -75,6 +76,33 @@ class LocalDatabaseIT {
 
         database.checkpoint();
         assertTrue(server.log().contains("checkpoint complete"), server::log);
+    }
+
+    @Test
+    void the_checkpoint_waits_for_a_slow_archive_but_not_for_one_that_fails() throws Exception {
+        execute("ALTER SYSTEM SET archive_mode = on");
+        execute("ALTER SYSTEM SET archive_command = 'sleep 1; test ! -e archive-is-down'");
+        assertEquals(0, server.run("pg_ctl", "stop", "-D", server.data.toString()), server::log);
+        server.start();
+        await().atMost(SOON).ignoreExceptions().until(() -> status().position().bytes() > 0);
+        execute("CREATE TABLE archived (); SELECT pg_switch_wal()");
+
+        database.checkpoint();
+
+        assertFalse(segmentsWait());
+
+        Files.createFile(server.data.resolve("archive-is-down"));
+        execute("CREATE TABLE refused (); SELECT pg_switch_wal()");
+
+        assertTimeout(Duration.ofSeconds(25), database::checkpoint);
+
+        assertTrue(segmentsWait());
+    }
+
+    private boolean segmentsWait() throws IOException {
+        try (var files = Files.list(server.data.resolve("pg_wal/archive_status"))) {
+            return files.anyMatch(file -> file.toString().endsWith(".ready"));
+        }
     }
 
     @Test
