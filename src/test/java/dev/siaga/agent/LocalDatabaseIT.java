@@ -82,9 +82,7 @@ class LocalDatabaseIT {
     void the_checkpoint_waits_for_a_slow_archive_but_not_for_one_that_fails() throws Exception {
         execute("ALTER SYSTEM SET archive_mode = on");
         execute("ALTER SYSTEM SET archive_command = 'sleep 1; test ! -e archive-is-down'");
-        assertEquals(0, server.run("pg_ctl", "stop", "-D", server.data.toString()), server::log);
-        server.start();
-        await().atMost(SOON).ignoreExceptions().until(() -> status().position().bytes() > 0);
+        restart();
         execute("CREATE TABLE archived (); SELECT pg_switch_wal()");
 
         database.checkpoint();
@@ -97,6 +95,12 @@ class LocalDatabaseIT {
         assertTimeout(Duration.ofSeconds(25), database::checkpoint);
 
         assertTrue(segmentsWait());
+    }
+
+    private void restart() throws IOException {
+        assertEquals(0, server.run("pg_ctl", "stop", "-D", server.data.toString()), server::log);
+        server.start();
+        await().atMost(SOON).ignoreExceptions().until(() -> status().position().bytes() > 0);
     }
 
     private boolean segmentsWait() throws IOException {
@@ -122,9 +126,7 @@ class LocalDatabaseIT {
     void waiting_commits_are_ended_only_when_connections_run_out_and_none_is_acknowledged() throws Exception {
         execute("ALTER SYSTEM SET max_connections = 14");
         execute("ALTER SYSTEM SET synchronous_standby_names = 'bandung'");
-        assertEquals(0, server.run("pg_ctl", "stop", "-D", server.data.toString()), server::log);
-        server.start();
-        await().atMost(SOON).ignoreExceptions().until(() -> status().position().bytes() > 0);
+        restart();
         List<Future<?>> commits = new ArrayList<>(List.of(waitingCommit(0)));
 
         database.freeConnections();

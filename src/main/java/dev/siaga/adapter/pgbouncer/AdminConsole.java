@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,18 +50,14 @@ public final class AdminConsole {
 
     /** A database that only the entry {@code *} names is listed only while it has a connection. */
     public List<Database> databases() throws IOException {
-        List<Map<String, String>> pools = rows("SHOW POOLS");
+        Set<String> missing = databasesIn("SHOW POOLS", pool -> isSet(pool, "cl_active") || isSet(pool, "cl_waiting"));
         List<Database> listed = listed();
-        // PgBouncer takes such a database off its list during a slow login, although the client stays. ENABLE lists it
-        // again, and changes nothing else: a disabled database lets no client in.
-        Set<String> missing = pools.stream()
-                .filter(pool -> isSet(pool, "cl_active") || isSet(pool, "cl_waiting"))
-                .map(pool -> pool.get("database"))
-                .filter(name -> listed.stream().map(Database::name).noneMatch(name::equals))
-                .collect(Collectors.toSet());
+        listed.forEach(database -> missing.remove(database.name()));
         if (missing.isEmpty()) {
             return listed;
         }
+        // PgBouncer takes such a database off its list during a slow login, although the client stays. ENABLE lists it
+        // again, and changes nothing else: a disabled database lets no client in.
         answer(sendForEach("ENABLE", missing, TIMEOUT));
         return listed();
     }
@@ -95,19 +92,19 @@ public final class AdminConsole {
 
     /** The databases with a connection to PostgreSQL whose login hasn't ended. */
     public Set<String> loggingIn() throws IOException {
-        return databasesOfServers(row -> row.get("state").equals("new"));
+        return databasesIn("SHOW SERVERS", row -> row.get("state").equals("new"));
     }
 
     /** The databases with a connection that {@link #reconnect} hasn't closed yet. */
     public Set<String> stillConnected() throws IOException {
-        return databasesOfServers(row -> isSet(row, "close_needed"));
+        return databasesIn("SHOW SERVERS", row -> isSet(row, "close_needed"));
     }
 
-    private Set<String> databasesOfServers(Predicate<Map<String, String>> wanted) throws IOException {
-        return rows("SHOW SERVERS").stream()
+    private Set<String> databasesIn(String command, Predicate<Map<String, String>> wanted) throws IOException {
+        return rows(command).stream()
                 .filter(wanted)
                 .map(row -> row.get("database"))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Closes all their connections, also those of clients, and leaves them paused. */
