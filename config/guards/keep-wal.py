@@ -504,10 +504,11 @@ def check(copies: Copies) -> None:
 
 def main() -> None:
     options = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    options.add_argument("action", choices=["keep", "maintain", "announce", "check"])
+    options.add_argument("action", choices=["keep", "maintain", "announce", "annotate-end", "check"])
     options.add_argument("--data", default=".", help="PostgreSQL's data folder")
     options.add_argument("--source", help="the connection that pg_rewind is to use")
     options.add_argument("--patroni", help="Patroni's process ID")
+    options.add_argument("--end", help="the timeline and the position that log-end.py has read")
     given = options.parse_args()
     copies = Copies(Path(given.data).resolve())
     if given.action == "keep":
@@ -516,6 +517,8 @@ def main() -> None:
         maintain(copies)
     elif given.action == "announce":
         announce(given.patroni)
+    elif given.action == "annotate-end":
+        annotate({"siaga.dev/log-end": given.end})
     else:
         check(copies)
 

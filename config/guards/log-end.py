@@ -10,6 +10,9 @@ so that Patroni starts as ever:
 Spilo writes Patroni's configuration itself, from a variable. There, as the container's command:
 
   S=$(python3 log-end.py --data /home/postgres/pgdata/pgroot/data --spilo) && export SPILO_CONFIGURATION="$S"; exec /bin/sh /launch.sh init
+
+Siaga's fence kills a primary while Patroni runs. It then calls this with --annotate, which writes the position into the Pod's annotation
+siaga.dev/log-end.
 """
 import argparse
 import glob
@@ -50,12 +53,13 @@ def runs(data):
         return False
 
 
-def log_end(data, seconds):
+def log_end(data, seconds, only_primary):
     if runs(data):
         return None
     tools = Tools(data, seconds)
     control = dict(re.findall(r"^(.+?): +(.+)$", tools.run("pg_controldata", data).stdout, re.MULTILINE))
-    if control["Database cluster state"].startswith("shut down"):
+    state = control["Database cluster state"]
+    if state.startswith("shut down") or only_primary and state != "in production":
         return None
     timeline = control["Latest checkpoint's TimeLineID"]
     read = tools.run("pg_waldump", "--path=" + os.path.join(data, "pg_wal"), "--timeline=" + timeline,
@@ -88,11 +92,11 @@ def spilo(tags):
     return json.dumps(given)
 
 
-def maintain_copies(data):
-    """Copies of WAL from before this start are to be reported again, and removed when they expire."""
+def start_keeper(*arguments):
+    """Patroni doesn't wait for it."""
     keeper = os.path.join(os.path.dirname(os.path.abspath(__file__)), "keep-wal.py")
     if os.path.isfile(keeper):
-        subprocess.Popen([sys.executable, keeper, "maintain", "--data", data], start_new_session=True,
+        subprocess.Popen([sys.executable, keeper, *arguments], start_new_session=True,
                          stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
 
@@ -101,15 +105,21 @@ def main():
     options.add_argument("--data", required=True, help="PostgreSQL's data folder")
     options.add_argument("--seconds", type=float, default=3, help="how long Patroni may wait for it")
     options.add_argument("--spilo", action="store_true", help="print what SPILO_CONFIGURATION is to be")
+    options.add_argument("--annotate", action="store_true", help="annotate the Pod with the end of a killed primary's WAL")
     options.add_argument("configuration", nargs="?", default="/etc/patroni", help="Patroni's file or folder")
     given = options.parse_args()
     try:
-        maintain_copies(given.data)
-        end = log_end(given.data, given.seconds)
+        if not given.annotate:
+            # Copies of WAL from before this start are to be reported again, and removed when they expire.
+            start_keeper("maintain", "--data", given.data)
+        end = log_end(given.data, given.seconds, given.annotate)
         if end is None:
             sys.exit(1)
-        tags = {"tags": {"siaga_log_end": end}}
-        print(spilo(tags) if given.spilo else folder(given.configuration, tags))
+        if given.annotate:
+            start_keeper("annotate-end", "--end", end)
+        else:
+            tags = {"tags": {"siaga_log_end": end}}
+            print(spilo(tags) if given.spilo else folder(given.configuration, tags))
     except Exception as e:  # whatever it is, Patroni must start
         sys.exit("log-end: what a failover cost won't be known to the byte: %r" % e)
 

@@ -121,6 +121,11 @@ if [ "$name" = pg_ctl ]; then
   exec "$real" "$@" 8<&-
 fi
 
+# Patroni's crash recovery begins a new WAL segment, and so hides where the WAL of a fenced primary has ended.
+if [ "$1" = --single ] && [ -e "${0%/*}/patroni" ] && ! permitted; then
+  PATH=${real%/*}:$PATH python3 "${0%/*}/log-end.py" --data "$data" --annotate </dev/null 8<&-
+fi
+
 for argument; do
   case $argument in
   -C | -V | -\? | --boot | --check | --describe-config | --help | --single | --version) exec "$real" "$@" 8<&- ;;

@@ -2,6 +2,7 @@ package dev.siaga.city;
 
 import dev.siaga.adapter.agent.AgentStatus;
 import dev.siaga.adapter.agent.GuardReport;
+import dev.siaga.adapter.patroni.LogEnd;
 import dev.siaga.adapter.patroni.MemberRecord;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
@@ -87,6 +88,7 @@ final class CachedFields {
     private static ObjectMeta written(ObjectMeta kept, ObjectMeta whole) {
         kept.setAnnotations(whole.getAnnotations().entrySet().stream()
                 .filter(note -> note.getKey().equals(MemberRecord.ANNOTATION)
+                        || note.getKey().equals(LogEnd.ANNOTATION)
                         || GuardReport.ANNOTATIONS.contains(note.getKey()))
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
         return kept;

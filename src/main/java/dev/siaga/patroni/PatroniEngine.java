@@ -136,7 +136,9 @@ public class PatroniEngine implements Engine {
     @Override
     public Divergence refine(EstateState estate, Divergence shown) {
         return WalEndTags.exact(
-                shown, estate.observation().furthest().map(Member.Running::name), WalEndTags.of(members, estate));
+                WalEndTags.byFencedPrimary(shown, members.pods(estate.local()).orElse(List.of())),
+                estate.observation().furthest().map(Member.Running::name),
+                WalEndTags.of(members, estate));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.siaga.adapter.patroni.LogEnd;
 import dev.siaga.estate.EstateView;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.TimelineHistory;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +34,19 @@ final class WalEndTags {
     static Divergence exact(Divergence shown, Optional<String> furthest, Map<String, Optional<LogEnd>> tags) {
         return furthest.flatMap(name -> tags.getOrDefault(name, Optional.empty()))
                 .map(end -> shown.ended(end.timeline(), end.at()))
+                .orElse(shown);
+    }
+
+    /**
+     * A primary's WAL is all that its timeline has, and Patroni promotes it to a new one if it runs again. So the end of a
+     * fenced primary counts also if a replica is the furthest member now.
+     */
+    static Divergence byFencedPrimary(Divergence shown, List<Pod> pods) {
+        return pods.stream()
+                .flatMap(pod -> LogEnd.ofFencedPrimary(pod.getMetadata().getAnnotations()).stream())
+                .map(end -> shown.ended(end.timeline(), end.at()))
+                .filter(Divergence::exact)
+                .findFirst()
                 .orElse(shown);
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.LogEnd;
 import dev.siaga.agent.Launcher.Watched;
 import dev.siaga.rules.words.Longer;
 import java.io.IOException;
@@ -13,10 +14,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -149,6 +152,34 @@ class PostgresLauncherIT {
         ended(postmaster);
 
         await().atMost(SOON).until(() -> server.log().contains("the deadline has passed"));
+    }
+
+    @Test
+    void the_end_of_a_fenced_primarys_wal_is_reported_before_its_crash_recovery() throws Exception {
+        deadline.lift();
+        Process postmaster = server.start();
+        long end;
+        try (Connection session = server.connect();
+                Statement sql = session.createStatement()) {
+            sql.execute("CREATE TABLE written AS SELECT 1");
+            ResultSet row = sql.executeQuery("SELECT pg_current_wal_flush_lsn() - '0/0'");
+            row.next();
+            end = row.getLong(1);
+        }
+        Path state = server.launcher.state();
+        Files.delete(state.resolve("deadline"));
+        ended(postmaster);
+
+        String recover = "SIAGA_GUARD_REPORTS=%s postgres --single -D %s postgres </dev/null";
+        assertEquals(0, server.run("sh", "-c", recover.formatted(state, server.data)), server::log);
+
+        await().atMost(SOON).until(() -> Files.exists(state.resolve("log-end")));
+        LogEnd reported = LogEnd.ofFencedPrimary(
+                        Map.of("siaga.dev/log-end", Files.readString(state.resolve("log-end"))))
+                .orElseThrow();
+        assertEquals(1, reported.timeline());
+        long beyond = reported.at().bytes() - end;
+        assertTrue(beyond >= 0 && beyond < 8192, () -> "bytes of PostgreSQL's own records after the commit: " + beyond);
     }
 
     @Test

@@ -22,7 +22,7 @@ class CachedFieldsTest {
                   creationTimestamp: "2026-11-21T10:00:00Z"
                   deletionTimestamp: "2026-11-21T11:00:00Z"
                   labels: {cluster-name: orders-db}
-                  annotations: {status: short, note: long}
+                  annotations: {status: short, siaga.dev/log-end: "2:0/51097F0", note: long}
                   finalizers: [example.com/none]
                   ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: orders-db, uid: a2, controller: true}]
                 spec:
@@ -78,7 +78,7 @@ class CachedFieldsTest {
                   creationTimestamp: "2026-11-21T10:00:00Z"
                   deletionTimestamp: "2026-11-21T11:00:00Z"
                   labels: {cluster-name: orders-db}
-                  annotations: {status: short}
+                  annotations: {status: short, siaga.dev/log-end: "2:0/51097F0"}
                   ownerReferences: [{kind: StatefulSet, name: orders-db}]
                 spec:
                   nodeName: node-1

@@ -7,10 +7,14 @@ import dev.siaga.adapter.patroni.LogEnd;
 import dev.siaga.rules.failover.model.Divergence;
 import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.TimelineHistory;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The new primary began its timeline at 0/2000100. */
 class WalEndTagsTest {
@@ -31,6 +35,21 @@ class WalEndTagsTest {
     void the_tag_of_another_member_than_the_old_primary_leaves_the_range() {
         assertEquals(
                 RANGE, WalEndTags.exact(RANGE, Optional.of("a"), Map.of("a", Optional.empty(), "b", tag(1, FORK))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1:0/2000508, true", "2:0/2000508, false", "1:0/1000500, false", "1:0/30000A0, false", "none, false"})
+    void the_end_of_a_fenced_primary_counts_only_on_that_timeline_and_within_the_range(String end, boolean counts) {
+        Pod replica = new PodBuilder().withNewMetadata().endMetadata().build();
+        Pod fenced = new PodBuilder()
+                .withNewMetadata()
+                .addToAnnotations("siaga.dev/log-end", end)
+                .endMetadata()
+                .build();
+
+        assertEquals(
+                counts ? new Divergence(1, FORK, END, END, Optional.empty()) : RANGE,
+                WalEndTags.byFencedPrimary(RANGE, List.of(replica, fenced)));
     }
 
     @Test
