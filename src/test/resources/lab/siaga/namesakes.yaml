@@ -1,5 +1,5 @@
 # Two estates whose namespaces and names are alike once they are joined by a dash. They have a permit and no database: all there is to guard is what Patroni would
-# write. Their binding is the one that they shared in 0.1.0.
+# write.
 apiVersion: v1
 kind: Namespace
 metadata: {name: {{namespace}}}

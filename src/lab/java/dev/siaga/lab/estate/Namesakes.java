@@ -15,11 +15,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Two small estates beside the lab's own, whose names were one binding's to the version before: {@code shop/eu-db} and {@code shop-eu/db}. */
+/** Two small estates beside the lab's own, whose names are the same if a dash joins them: {@code shop/eu-db} and {@code shop-eu/db}. */
 record Namesakes(Lab lab) {
     private static final Template ESTATE = Template.read("src/test/resources/lab/siaga/namesakes.yaml");
-    private static final Path SHARED = Path.of("src/test/resources/compat/guard/binding.yaml");
-    private static final String SHARED_NAME = "siaga-primacy-shop-eu-db";
     /** Each policy by its namespace. */
     private static final Map<String, String> ESTATES = Map.of("shop", "eu-db", "shop-eu", "db");
 
@@ -34,7 +32,7 @@ record Namesakes(Lab lab) {
               streaming: {host: 10.%d.254.10}
             """;
 
-    /** Makes both in every city, as they were under the version before. */
+    /** Makes both in every city. */
     void deploy() throws IOException {
         lab.quorum()
                 .giveUsers(Stream.concat(
@@ -42,7 +40,6 @@ record Namesakes(Lab lab) {
                                 ESTATES.entrySet().stream().map(estate -> estate.getKey() + "/" + estate.getValue()))
                         .toArray(String[]::new));
         for (City city : lab.everyCity()) {
-            lab.applyManifests(city.name(), SHARED);
             for (var estate : ESTATES.entrySet()) {
                 Path file = lab.overlayFolder(city, "namesake-" + estate.getKey() + ".yaml");
                 lab.applyManifests(city.name(), Files.writeString(file, manifests(estate.getKey(), estate.getValue())));
@@ -84,18 +81,6 @@ record Namesakes(Lab lab) {
     boolean areGuarded(City city) {
         KubernetesClient client = lab.city(city.name()).client();
         return ESTATES.keySet().stream().allMatch(namespace -> refused(client, namespace));
-    }
-
-    /** Whether they have done without the binding that they shared. */
-    boolean areApart(City city) {
-        return lab.city(city.name())
-                        .client()
-                        .admissionRegistration()
-                        .v1()
-                        .validatingAdmissionPolicyBindings()
-                        .withName(SHARED_NAME)
-                        .get()
-                == null;
     }
 
     private static boolean refused(KubernetesClient client, String namespace) {

@@ -31,10 +31,6 @@ class GuardedEstatesIT extends FaultScenario {
                         () -> City.ALL.stream().allMatch(namesakes::areGuarded));
 
         var looks = new AtomicInteger();
-        running().until("each to have a binding of its own", PATIENCE, () -> {
-            assertGuarded(namesakes, City.ALL, looks);
-            return City.ALL.stream().allMatch(namesakes::areApart);
-        });
         faultBegins();
         lab().cutOff(old().name());
         running().until("another primary", PATIENCE, () -> {

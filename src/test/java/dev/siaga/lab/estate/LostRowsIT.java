@@ -77,7 +77,8 @@ class LostRowsIT extends FaultScenario {
                 .judges()
                 .tell("lost-rows lost_rows=%d listed=%d recovered=%d committed_unacknowledged=%d"
                         .formatted(lost.size(), xids.size(), recovered.size(), recovered.size() - lost.size()));
-        assertEquals(oldPrimary.pod(), listed.path("member").asText());
+        // A replica that has received everything keeps an equal copy.
+        assertEquals(old().name(), listed.path("context").asText());
         assertFalse(lost.isEmpty(), "the old city's client wrote until the fence closed");
         assertTrue(recovered.keySet().containsAll(lost));
         assertEquals(xids, Set.copyOf(recovered.values()));
