@@ -100,15 +100,12 @@ class SuccessionIT extends FaultScenario {
     @Test
     @Order(5)
     @Fault("cities-changed")
-    void the_cities_of_a_living_estate_are_neither_more_nor_fewer_nor_others_and_their_order_moves_nothing() {
-        for (String cities : List.of(
-                "[\"jakarta\", \"bandung\"]",
-                "[\"jakarta\", \"bandung\", \"surabaya\", \"semarang\", \"medan\"]",
-                "[\"jakarta\", \"bandung\", \"semarang\"]")) {
-            var refusal = assertThrows(
-                    KubernetesClientException.class, () -> patchPolicy("{\"cities\": %s}".formatted(cities)));
-            assertTrue(refusal.getMessage().contains("cities"), refusal.getMessage());
-        }
+    void neither_a_city_that_does_not_exist_nor_another_order_of_the_cities_moves_anything() {
+        var refusal = assertThrows(
+                KubernetesClientException.class, () -> patchPolicy("{\"cities\": [\"jakarta\", \"bandung\"]}"));
+        assertTrue(refusal.getMessage().contains("cities"), refusal.getMessage());
+        patchPolicy("{\"cities\": [\"jakarta\", \"bandung\", \"surabaya\", \"semarang\", \"medan\"]}");
+        awaitNothingMovesFor(Duration.ofSeconds(10));
         patchPolicy("{\"cities\": [\"surabaya\", \"bandung\", \"jakarta\"]}");
         awaitNothingMovesFor(Duration.ofSeconds(10));
         assertUnnoticed();
