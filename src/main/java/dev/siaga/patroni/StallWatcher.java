@@ -1,5 +1,6 @@
 package dev.siaga.patroni;
 
+import dev.siaga.adapter.agent.AgentClient;
 import dev.siaga.adapter.patroni.MemberStatus;
 import dev.siaga.adapter.patroni.PatroniClient;
 import dev.siaga.adapter.patroni.Retention;
@@ -15,7 +16,9 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.Stall;
+import io.fabric8.kubernetes.api.model.Pod;
 import jakarta.inject.Singleton;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +34,13 @@ class StallWatcher implements Watcher {
     private final PatroniClient patroni;
     private final PatroniMembers members;
     private final PatroniAnnotations notes;
+    private final AgentClient agents;
 
-    StallWatcher(PatroniClient patroni, PatroniMembers members, PatroniAnnotations notes) {
+    StallWatcher(PatroniClient patroni, PatroniMembers members, PatroniAnnotations notes, AgentClient agents) {
         this.patroni = patroni;
         this.members = members;
         this.notes = notes;
+        this.agents = agents;
     }
 
     @Override
@@ -69,12 +74,25 @@ class StallWatcher implements Watcher {
         Optional<Retention> retention =
                 awaited || !places.isEmpty() ? notes.retention(estate.local(), leader.name()) : Optional.empty();
         retention.ifPresent(known -> estate.members().starts().replay().delayed(known.delayed()));
-        Optional<Lsn> kept = retention.flatMap(Retention::from);
+        Optional<Lsn> kept = retention.flatMap(known -> oldestWal(estate, leader, known));
 
         boolean wanted = retention.filter(known -> !known.delayed()).isEmpty()
                 || said.values().stream().anyMatch(MemberStatus::replayPaused);
         estate.replication().stalls().seen(places, place -> place.leads() ? byPrimary : kept, wanted);
         estate.health().keepsWal(kept.filter(_ -> awaited));
+    }
+
+    /**
+     * The slots only give an estimate. Patroni replaces a slot that has lost its WAL, and the member's next connection
+     * moves the new slot back to WAL that is gone. An agent reads which files there are.
+     */
+    private Optional<Lsn> oldestWal(EstateState estate, Member.Running leader, Retention bySlots) {
+        Optional<Pod> withAgent = members.pod(estate.local(), leader.name()).filter(AgentClient::hasAgent);
+        try {
+            return withAgent.isPresent() ? agents.database(withAgent.get()).oldestWal() : bySlots.from();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     private static void leaderless(EstateState estate, Snapshot s, Optional<Lsn> rewound) {

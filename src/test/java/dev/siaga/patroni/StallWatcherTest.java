@@ -4,10 +4,14 @@ import static dev.siaga.estate.GivenEstate.BANDUNG;
 import static dev.siaga.estate.GivenEstate.JAKARTA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.siaga.adapter.agent.AgentClient;
+import dev.siaga.adapter.agent.AgentStatus;
+import dev.siaga.adapter.agent.DatabaseStatus;
 import dev.siaga.adapter.patroni.PatroniIdentity;
 import dev.siaga.adapter.patroni.Retention;
 import dev.siaga.adapter.patroni.Role;
 import dev.siaga.adapter.patroni.StandbyCluster;
+import dev.siaga.adapter.wire.Fields;
 import dev.siaga.estate.GivenEstate;
 import dev.siaga.estate.LocalCity;
 import dev.siaga.rules.failover.model.Divergence;
@@ -15,6 +19,10 @@ import dev.siaga.rules.failover.model.Lsn;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Stall;
 import dev.siaga.rules.words.City;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,13 +43,28 @@ class StallWatcherTest extends ObservedCity {
     private City holder = JAKARTA;
     private String ofBandung =
             GivenEstate.beacon(BANDUNG, "STANDBY", segment(100).bytes());
-    private final StallWatcher watcher = new StallWatcher(patroni, members, new PatroniAnnotations(null) {
+    private Optional<Lsn> oldestFile = Optional.empty();
+
+    private final PatroniAnnotations notes = new PatroniAnnotations(null) {
         @Override
         Optional<Retention> retention(LocalCity city, String leader) {
             asked.add("retention " + leader);
             return retention;
         }
-    });
+    };
+
+    private final AgentClient agents = new AgentClient(null, null) {
+        @Override
+        public DatabaseStatus database(Pod pod) throws IOException {
+            long oldest =
+                    oldestFile.orElseThrow(() -> new IOException("no answer")).bytes();
+            return DatabaseStatus.parse(Fields.parse("{\"systemIdentifier\":\"1\",\"position\":%d,\"oldestWal\":%d}"
+                    .formatted(patroni.position, oldest)
+                    .getBytes(StandardCharsets.UTF_8)));
+        }
+    };
+
+    private final StallWatcher watcher = new StallWatcher(patroni, members, notes, agents);
 
     @BeforeEach
     void jakarta_is_primary() {
@@ -78,6 +101,27 @@ class StallWatcherTest extends ObservedCity {
 
         assertEquals(Duration.ZERO, unkept(1));
         assertEquals(EVERY, unkept(1));
+    }
+
+    @Test
+    void the_files_that_an_agent_lists_count_although_a_slot_stands_before_them() {
+        pods.getFirst()
+                .getSpec()
+                .getInitContainers()
+                .add(new ContainerBuilder().withName(AgentStatus.CONTAINER).build());
+        patroni.stuck.put("b", KEPT);
+        ofBandung = GivenEstate.beacon(BANDUNG, "STANDBY", KEPT.bytes());
+
+        oldestFile = Optional.of(segment(91));
+        assertEquals(EVERY, unkept(2));
+        assertEquals(Optional.of(segment(91).bytes()), jakarta.findings().walFrom());
+
+        retention = Optional.of(new Retention(Optional.of(segment(95)), false));
+        oldestFile = Optional.of(KEPT);
+        assertEquals(Duration.ZERO, unkept(2), "no slot holds the WAL, but it is still there");
+
+        oldestFile = Optional.empty();
+        assertEquals(Duration.ZERO, unkept(2), "the agent doesn't answer");
     }
 
     @Test
