@@ -102,6 +102,13 @@ class CloudNativePgHistoriesTest {
         assertHolds(16594);
     }
 
+    @Test
+    void a_primary_that_was_fenced_in_a_switchover_confirms_no_commit_that_it_lacks() {
+        assertEquals(
+                Optional.empty(),
+                broken(2003931, 2, Estate.Commits.WAIT_OR_DEGRADE, Mutant.NONE, SimEngine.CLOUDNATIVEPG.faults()));
+    }
+
     private static void assertHolds(long seed) {
         SimEngine engine = SimEngine.CLOUDNATIVEPG;
         var estate = new SimEstate(seed, 3, Estate.Commits.ALONE, engine, Mutant.NONE, null);

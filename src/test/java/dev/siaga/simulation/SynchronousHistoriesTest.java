@@ -46,6 +46,20 @@ class SynchronousHistoriesTest {
         Histories.hold(3, Estate.Commits.WAIT, List.of(400325L), Fault.upTo(Fault.BALANCER_LATE));
     }
 
+    /** The old primary is cut off during its shutdown, and returns with diverged WAL as a standby of the target. */
+    @Test
+    void after_a_failed_switchover_the_old_primary_confirms_no_commit_that_it_lacks() {
+        List<Fault> kinds = Histories.faults(
+                "SWITCHOVER SWITCHOVER SWITCHOVER LINK_CUT REPLICATION_STALL OPERATOR_CRASH CITY_CUT_OFF API_DOWN");
+
+        for (long seed : List.of(500521L, 500657L)) {
+            var estate =
+                    new SimEstate(seed, 2, Estate.Commits.WAIT, SimEngine.PATRONI_WITHOUT_AGENT, Mutant.NONE, null);
+
+            assertEquals(Optional.empty(), History.play(seed, estate, kinds).broken());
+        }
+    }
+
     /** Two failovers in a row, with {@code Promote} set. */
     @Test
     void a_policy_that_permits_a_loss_loses_nothing_while_the_cities_that_have_everything_can_take_over() {

@@ -31,6 +31,7 @@ import dev.siaga.rules.failover.standby.StalledStart;
 import dev.siaga.rules.failover.standby.StandbyLeader;
 import dev.siaga.rules.failover.standby.StandbySlot;
 import dev.siaga.rules.failover.standby.UpstreamDown;
+import dev.siaga.rules.failover.switchover.FencedSwitchover;
 import dev.siaga.rules.failover.switchover.ServicesDown;
 import dev.siaga.rules.failover.switchover.Switchover;
 import dev.siaga.rules.failover.sync.CommitsNotWaiting;
@@ -166,6 +167,7 @@ public final class FailoverDecider {
         return first("wait-until-read-only", () -> Fence.awaitReadOnly(s, permit))
                 .then("release-unconfirmed", () -> BrokenFence.releaseUnconfirmed(s, q))
                 .then("finish-switchover", () -> Switchover.finishAfterPermit(s, q, permit))
+                .then("undo-switchover", () -> FencedSwitchover.undo(s, q, h))
                 .otherwise("release-epoch", () -> Fence.release(h));
     }
 

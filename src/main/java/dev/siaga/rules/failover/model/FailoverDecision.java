@@ -88,7 +88,7 @@ public sealed interface FailoverDecision {
     record Demote(long epoch, City to, Estate.Upstream upstream, String id, Reason reason, String message)
             implements FailoverDecision {}
 
-    /** A request for what already is: its id is noted, so that it moves nothing after a later failover. */
+    /** A request for what already is, or one that was undone: its id is noted, so that it moves nothing after a later failover. */
     record RecordSwitchoverId(long epoch, City to, String id, Reason reason, String message)
             implements FailoverDecision {}
 

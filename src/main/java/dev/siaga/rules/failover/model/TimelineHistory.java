@@ -141,6 +141,16 @@ public record TimelineHistory(List<Branch> branches, List<Win> wins) {
                 .findFirst();
     }
 
+    /** The city that had begun a switchover to the winner of this epoch, and lost the primary role before it could finish. */
+    public Optional<City> failedSwitchoverBefore(long epoch) {
+        boolean failed = wins.stream()
+                .anyMatch(w -> w.epoch() == epoch && !w.handed() && w.turned().equals(w.by()));
+        return wins.stream()
+                .filter(w -> failed && w.epoch() == epoch - 1)
+                .flatMap(w -> w.by().stream())
+                .findFirst();
+    }
+
     /** Whether another city than this one has won since an epoch, or may have. */
     public boolean leftSince(long epoch, City city) {
         return wins.stream()

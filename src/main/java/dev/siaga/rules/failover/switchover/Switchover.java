@@ -184,6 +184,7 @@ public final class Switchover {
         return q.openHandover()
                 .filter(_ -> permit.closed()
                         && Fence.seenClosed(permit, s.observation(), s.estate().timing()))
+                .filter(move -> !FencedSwitchover.becomesFailover(s, move))
                 .flatMap(move -> ended(s, q.epoch().orElseThrow(), move));
     }
 

@@ -7,6 +7,7 @@ import dev.siaga.rules.failover.model.Quorum.Reachable;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.words.City;
 import java.util.Optional;
 
 /**
@@ -37,6 +38,22 @@ public final class DivergedStandby {
                         "this city has WAL that %s lacks, and could confirm commits that it doesn't have: waiting until commits don't wait for it"
                                 .formatted(h.city())))
                 : Optional.empty();
+    }
+
+    /**
+     * After a failed switchover the old primary is already configured to follow, so its city can't wait. The new primary
+     * city leaves it out unasked, until it is seen on the new timeline.
+     */
+    static boolean mayFollowUnchecked(Reachable q, City city) {
+        return q.holdersRecord()
+                .filter(record -> record.timelines()
+                        .failedSwitchoverBefore(record.epoch())
+                        .equals(Optional.of(city)))
+                .filter(record -> !record.syncStandbys().proved(city))
+                .filter(record -> Optional.ofNullable(q.heartbeats().get(city))
+                        .filter(told -> told.permitEpoch() == record.epoch() && told.timeline() == record.timeline())
+                        .isEmpty())
+                .isPresent();
     }
 
     /** Whether this city's commits can't go on before a city that was left out, and follows now, is rewound. */

@@ -178,7 +178,7 @@ public final class SyncStandbySelection {
     private static List<String> standbys(Snapshot s, Reachable q, SyncStandbySet now) {
         boolean serves = s.observation().running(Member.Role.PRIMARY).isPresent();
         List<String> all = s.otherCities()
-                .filter(city -> !now.out(city) && !(serves && diverged(q, city)))
+                .filter(city -> !now.out(city) && !(serves && mayBeDiverged(q, city)))
                 .flatMap(city -> named(q, now, city).stream())
                 // A member of this city would acknowledge commits under such a name.
                 .filter(name ->
@@ -191,11 +191,17 @@ public final class SyncStandbySelection {
         if (there.size() >= needed(s)) {
             return there;
         }
-        boolean mustChange = serves && q.heartbeats().keySet().stream().anyMatch(city -> diverged(q, city));
+        boolean mustChange = serves
+                && Stream.concat(s.otherCities(), q.heartbeats().keySet().stream())
+                        .anyMatch(city -> mayBeDiverged(q, city));
         return Stream.concat(
                         all.stream(),
                         IntStream.range(all.size(), mustChange ? needed(s) : 0).mapToObj(n -> NOBODY + "-" + (n + 1)))
                 .toList();
+    }
+
+    private static boolean mayBeDiverged(Reachable q, City city) {
+        return diverged(q, city) || DivergedStandby.mayFollowUnchecked(q, city);
     }
 
     /** See {@link DivergedStandby}. */

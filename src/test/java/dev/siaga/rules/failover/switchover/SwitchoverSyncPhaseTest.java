@@ -214,6 +214,34 @@ class SwitchoverSyncPhaseTest {
                         .decision());
     }
 
+    /** As a standby of the target, it would confirm commits up to the end of WAL that the target never got. */
+    @Test
+    void a_synchronous_city_disconnects_from_the_target_after_its_primary_was_fenced() {
+        Given fenced = fenced(Given.standbyOf(BANDUNG));
+
+        assertInstanceOf(MarkStandby.class, decision(fenced, Streams.UNKNOWN, Estate.Commits.ALONE));
+        assertInstanceOf(FailoverDecision.StopReceiving.class, decision(fenced, Streams.UNKNOWN, Estate.Commits.WAIT));
+    }
+
+    @Test
+    void then_it_records_that_it_follows_nobody_and_releases_the_epoch_as_in_a_failover() {
+        Given disconnected = fenced(SynchronousGiven.receivingNothing());
+
+        var recorded = assertInstanceOf(
+                FailoverDecision.RecordSwitchoverId.class,
+                decision(disconnected, Streams.UNKNOWN, Estate.Commits.WAIT));
+        assertEquals(JAKARTA, recorded.to());
+        assertEquals(
+                Reason.PERMIT_ENDED,
+                assertInstanceOf(
+                                FailoverDecision.Release.class,
+                                decision(
+                                        disconnected.handed(JAKARTA, recorded.id()),
+                                        Streams.UNKNOWN,
+                                        Estate.Commits.WAIT))
+                        .reason());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void only_the_member_that_has_everything_takes_over(boolean leads) {
@@ -272,6 +300,20 @@ class SwitchoverSyncPhaseTest {
                                 running("b", Member.Role.REPLICA, Set.of()),
                                 Reported.stopped("a", state, Optional.of(Member.Role.STANDBY_LEADER))),
                         ((Observation.Observed) Given.standbyOf(BANDUNG)).settings(),
+                        Duration.ZERO));
+    }
+
+    /** The shutdown has hung, and the fence has stopped the primary. */
+    private static Given fenced(Observation configured) {
+        return stopped("stopped")
+                .handover(BANDUNG, Duration.ofSeconds(25))
+                .permit(new Permit.Primary(1, NOW.minusSeconds(4), true, Optional.empty(), Optional.empty()))
+                .observation(new Observation.Observed(
+                        NOW,
+                        List.of(
+                                running("b", Member.Role.REPLICA, Set.of()),
+                                Reported.stopped("a", "stopped", Optional.of(Member.Role.STANDBY_LEADER))),
+                        configured.settings(),
                         Duration.ZERO));
     }
 

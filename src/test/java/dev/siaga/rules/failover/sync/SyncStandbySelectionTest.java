@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.siaga.rules.failover.Given;
 import dev.siaga.rules.failover.SynchronousGiven;
+import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.FailoverDecision.RecordSyncStandbys;
 import dev.siaga.rules.failover.model.FailoverDecision.SetSyncStandbyNames;
@@ -22,6 +23,7 @@ import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Streams;
 import dev.siaga.rules.failover.model.SyncStandbySet;
+import dev.siaga.rules.failover.model.TimelineHistory;
 import dev.siaga.rules.words.City;
 import java.time.Duration;
 import java.util.List;
@@ -137,6 +139,49 @@ class SyncStandbySelectionTest {
                 Optional.of("ANY 1 (\"siaga-no-standby-1\")"),
                 assertInstanceOf(SetSyncStandbyNames.class, decision(given, silent(false)))
                         .names());
+    }
+
+    /** Bandung had begun a switchover to Jakarta, so it follows Jakarta with whatever WAL it has. */
+    @Test
+    void after_a_failed_switchover_commits_wait_for_the_old_primary_only_on_the_new_timeline() {
+        var names = assertInstanceOf(SetSyncStandbyNames.class, decision(afterSwitchover(false), silent(false)));
+        assertEquals(Optional.of("ANY 1 (\"surabaya-0\")"), names.names());
+        assertEquals(names, decision(afterSwitchover(false).without(BANDUNG), silent(false)));
+
+        Heartbeat rewound = new Heartbeat(
+                        BANDUNG,
+                        Heartbeat.Role.STANDBY,
+                        2,
+                        2,
+                        Optional.empty(),
+                        2,
+                        new Lsn(1000),
+                        2,
+                        Duration.ZERO,
+                        0,
+                        2,
+                        Optional.empty())
+                .receiving(Optional.of("bandung-0"), Optional.empty());
+        assertEquals(
+                Reason.SERVING,
+                decision(afterSwitchover(false).heartbeat(rewound), silent(false))
+                        .reason());
+        assertEquals(
+                Reason.SERVING, decision(afterSwitchover(true), silent(false)).reason());
+    }
+
+    private static Given afterSwitchover(boolean finished) {
+        Lsn at = new Lsn(1000);
+        TimelineHistory timelines = TimelineHistory.UNKNOWN
+                .won(new TimelineHistory.Win(1, Optional.of(BANDUNG), 1, at, false, Optional.empty()))
+                .won(new TimelineHistory.Win(2, Optional.of(JAKARTA), 1, at, finished, Optional.of(JAKARTA)))
+                .with(new TimelineHistory.Branch(2, at, 2, finished));
+        SyncStandbySet won = PROVED.wonBy(JAKARTA, "member-0");
+        EpochRecord first = Given.record(2, JAKARTA).received(won);
+        return serving(won, ours(BOTH))
+                .holder(JAKARTA, 2)
+                .record(first.renewed(2, at, first.floor(), first.fenceGrace(), first.lease(), timelines))
+                .permit(new Permit.Primary(2, NOW.plusSeconds(5), false, Optional.of("member-0")));
     }
 
     private static Heartbeat diverged(City city, String leader) {
