@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 final class Commits {
     private static final Pattern NAMES = Pattern.compile("ANY (\\d+) \\((.*)\\)");
 
-    private static final long POLL_TO_RECORD = World.S;
+    /** A poll can be this old when its result is recorded: docs/replication.md states the same window. */
+    private static final long POLL_TO_RECORD = 3 * World.S;
 
     private record Write(long lsn, int client) {}
 
