@@ -48,10 +48,12 @@ public final class FencedPrimary {
 
     /**
      * Once it runs in recovery, the old primary sends its fork to each city that still follows it. So such a city must
-     * have stopped receiving before it is checked for a fork.
+     * have stopped receiving before it is checked for a fork. With any engine that holds in a synchronous estate, where
+     * WAL that arrives after the check would confirm commits of the new primary.
      */
     public static Optional<FailoverDecision> disconnectStandby(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
-        boolean exposed = !s.estate().engine().restartsFencedPrimary()
+        boolean exposed = (!s.estate().engine().restartsFencedPrimary()
+                        || s.estate().commits().synchronous())
                 && s.permit().lastKnown() instanceof Permit.Standby standby
                 && q.epoch()
                         .filter(last ->

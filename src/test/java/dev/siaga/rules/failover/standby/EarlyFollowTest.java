@@ -41,10 +41,15 @@ class EarlyFollowTest {
         assertInstanceOf(Follow.class, decided(wonAt(1, 1000, true).observation(streams)));
         assertEquals(
                 Reason.AWAITING_NEW_PRIMARY,
-                decided(wonAt(1, 1000, false).observation(streams)).reason());
-        assertEquals(
-                Reason.AWAITING_NEW_PRIMARY,
                 decided(wonAt(1, 999, true).observation(streams)).reason());
+    }
+
+    /** The old primary starts again in recovery, and would send it diverged WAL after the last poll. */
+    @Test
+    void after_a_failover_it_first_stops_receiving_from_the_old_primary() {
+        assertInstanceOf(
+                FailoverDecision.StopReceiving.class,
+                SynchronousGiven.decision(wonAt(1, 1000).observation(Given.standbyOf(JAKARTA)), Streams.UNKNOWN));
     }
 
     @Test
@@ -73,7 +78,7 @@ class EarlyFollowTest {
     }
 
     private static FailoverDecision decided(Given given) {
-        return SynchronousGiven.decision(given, Streams.UNKNOWN);
+        return SynchronousGiven.decision(given, SynchronousGiven.lost(Optional.of("member-0")));
     }
 
     private static Given wonAt(long timeline, long position) {
