@@ -63,6 +63,7 @@ final class Losses {
                 : from.commonWith(new End(current, Long.MAX_VALUE)).timeline() == current
                         ? from.commonWith(new End(current, Long.MAX_VALUE)).lsn()
                         : current.begunAt;
+        tolls.promotedFrom(from);
         int lost = current.acknowledgedBeyond(common);
         if (lost > 0) {
             // The first epoch adopts a primary that was promoted under none.

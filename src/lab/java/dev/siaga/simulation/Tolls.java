@@ -56,6 +56,13 @@ final class Tolls {
         changed = true;
     }
 
+    /** A member may have more of a timeline than the one that was promoted before it. That part is no longer lost. */
+    void promotedFrom(Timeline.End from) {
+        losses.replaceAll(loss -> loss.timeline() == from.timeline() && loss.common() < from.lsn()
+                ? new Lost(loss.before(), loss.epoch(), loss.timeline(), from.lsn(), loss.promoted())
+                : loss);
+    }
+
     /** What the history says that isn't true. */
     Optional<String> untruth() {
         if (!changed) {
