@@ -196,7 +196,10 @@ final class Breakage {
                 yield Optional.of(etcd.space::give);
             }
             case QUORUM_WIPED -> restored(Backups.Backup.EMPTY);
-            case QUORUM_SET_BACK -> restored(etcd.backups.oldest());
+            case QUORUM_SET_BACK ->
+                restarts.emptyDatabaseCounts(etcd.backups.oldest())
+                        ? Optional.empty()
+                        : restored(etcd.backups.oldest());
             case ETCD_MAJORITY_DOWN -> {
                 List<Integer> some = new ArrayList<>();
                 for (int i = 0; i <= estate.places() / 2; i++) {

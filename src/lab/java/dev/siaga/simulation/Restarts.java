@@ -1,5 +1,6 @@
 package dev.siaga.simulation;
 
+import dev.siaga.primacy.Replica;
 import dev.siaga.rules.failover.model.EpochRecord;
 import dev.siaga.rules.failover.model.Permit;
 import java.util.Optional;
@@ -86,6 +87,18 @@ final class Restarts {
         primary.get().database.log = empty;
         primary.get().database.primaryData = true;
         return Optional.of(() -> installAsStandby(city));
+    }
+
+    /** Whether a city has an empty database that this backup of the quorum would let pass. The manual states that limit. */
+    boolean emptyDatabaseCounts(Backups.Backup backup) {
+        boolean empty = estate.members.stream()
+                .map(member -> member.database.log)
+                .anyMatch(log -> log != null && !log.timeline().system.equals(Member.SYSTEM));
+        return empty
+                && Optional.ofNullable(backup.pairs().get(Replica.KEY.epochKey()))
+                        .flatMap(pair -> Replica.epochOf(pair.value()))
+                        .filter(record -> record.floor().bytes() <= SOON_WRITTEN)
+                        .isPresent();
     }
 
     private void installAsStandby(SimCity city) {
