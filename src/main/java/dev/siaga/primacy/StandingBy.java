@@ -14,6 +14,7 @@ import dev.siaga.rules.failover.model.Timing;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Optional;
 
 /**
@@ -105,11 +106,12 @@ public class StandingBy {
     }
 
     /**
-     * A fork is told before a city follows, but removed WAL and a diverged standby only afterwards. So its permit doesn't show whether it was
+     * A fork is told before a city follows, but removed WAL, a diverged standby and a failed start also afterwards. So its permit doesn't show whether it was
      * cloned since, as by another replica while this one slept: only a decision of this moment counts.
      */
     private static boolean anew(EstateState estate, FailoverDecision.Reclone decision) {
-        return (decision.reason() == Reason.WAL_REMOVED || decision.reason() == Reason.DIVERGED)
+        return EnumSet.of(Reason.WAL_REMOVED, Reason.DIVERGED, Reason.START_FAILED)
+                        .contains(decision.reason())
                 && decision.olderThan().isAfter(estate.clock().now());
     }
 

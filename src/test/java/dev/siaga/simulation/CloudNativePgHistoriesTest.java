@@ -109,6 +109,13 @@ class CloudNativePgHistoriesTest {
                 broken(2003931, 2, Estate.Commits.WAIT_OR_DEGRADE, Mutant.NONE, SimEngine.CLOUDNATIVEPG.faults()));
     }
 
+    @Test
+    void a_city_whose_designated_primary_never_starts_after_a_failover_is_cloned_again() {
+        assertEquals(
+                Optional.empty(),
+                broken(3062184, 3, Estate.Commits.ALONE, Mutant.NONE, SimEngine.CLOUDNATIVEPG.faults()));
+    }
+
     private static void assertHolds(long seed) {
         SimEngine engine = SimEngine.CLOUDNATIVEPG;
         var estate = new SimEstate(seed, 3, Estate.Commits.ALONE, engine, Mutant.NONE, null);

@@ -217,6 +217,7 @@ public final class FailoverDecider {
                 .then("select-sync-standbys", () -> SyncStandbySelection.standingBy(s, q))
                 .then("open-writes", () -> ServicesDown.leftClosed(s))
                 .then("allow-rewind", () -> DiscardGate.waitingRewind(s))
+                .then("clone-city-that-cannot-start", () -> StalledStart.afterFollowing(s, q, h))
                 .then("clone-broken-member", () -> BrokenMember.toClone(s, q))
                 .then("clone-diverged-replica", () -> DivergedMember.ofReplica(s))
                 // A clone of the city includes its replicas.

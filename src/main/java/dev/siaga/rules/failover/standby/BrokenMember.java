@@ -34,7 +34,7 @@ public final class BrokenMember {
     }
 
     /** When this city came to the present epoch. The first one began with no move. */
-    private static Optional<Instant> moved(Snapshot s, Quorum.Reachable q) {
+    static Optional<Instant> moved(Snapshot s, Quorum.Reachable q) {
         return q.epoch()
                 .filter(last -> last.epoch() > 1)
                 .flatMap(last -> s.starts()

@@ -2,11 +2,13 @@ package dev.siaga.rules.failover.standby;
 
 import dev.siaga.rules.failover.fencing.Fence;
 import dev.siaga.rules.failover.model.FailoverDecision;
+import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Quorum;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.failover.model.StartHistory;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -41,6 +43,22 @@ public final class StalledStart {
                                 what + ": their data comes from a primary that is gone, so they are cloned again")
                         : new FailoverDecision.Reclone(
                                 h.epoch(), Rejoin.fromNowOn(s), Optional.empty(), Reason.START_FAILED, what));
+    }
+
+    /**
+     * A city that follows already may only be in a long rewind. But if its leader can't start, its replicas have nobody
+     * to rewind from, and {@link BrokenMember} has nobody to clone from.
+     */
+    public static Optional<FailoverDecision> afterFollowing(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
+        Instant stopped = s.now().minus(s.starts().startingFor());
+        boolean sinceFailover = BrokenMember.moved(s, q)
+                .filter(moved -> stopped.isBefore(moved.plus(s.estate().timing().recoveryTime())))
+                .isPresent();
+        boolean leaderBroken = s.observation().members().stream()
+                .anyMatch(member -> member instanceof Member.Stopped down
+                        && down.role().equals(Optional.of(Member.Role.STANDBY_LEADER))
+                        && s.starts().broken().contains(down.name()));
+        return sinceFailover && leaderBroken ? toClone(s, q, h) : Optional.empty();
     }
 
     private static boolean followsLostPrimary(Snapshot s, Quorum.Reachable q, Quorum.Holder h) {
