@@ -162,16 +162,21 @@ final class Operator implements Replica.Host {
         Process resting = process;
         estate.world.after(
                 3 * World.S / 2,
-                () -> undecided(resting, next).ifPresent(first -> {
-                    long thaws = resting.thaws;
-                    estate.world.after(
-                            World.S,
-                            () -> undecided(resting, next)
-                                    .filter(still -> still.equals(first) && resting.thaws == thaws)
-                                    .ifPresent(still ->
-                                            estate.witness.violated("I7: %s has not woken up for a second to decide %s"
-                                                    .formatted(resting.name, still))));
-                }));
+                () -> undecided(resting, next).ifPresent(first -> watchUndecided(resting, next, first, 4)));
+    }
+
+    /** It looks four times in that second, because a decision can come and go between two checks of the trigger. */
+    private void watchUndecided(Process resting, Process.Answer<Boolean> next, String first, int looks) {
+        if (looks == 0) {
+            estate.witness.violated("I7: %s has not woken up for a second to decide %s".formatted(resting.name, first));
+            return;
+        }
+        long thaws = resting.thaws;
+        estate.world.after(World.S / 4, () -> {
+            if (resting.thaws == thaws && undecided(resting, next).equals(Optional.of(first))) {
+                watchUndecided(resting, next, first, looks - 1);
+            }
+        });
     }
 
     private Optional<String> undecided(Process resting, Process.Answer<Boolean> next) {
