@@ -25,6 +25,7 @@ import dev.siaga.rules.failover.model.FailoverDecision.RecordSwitchoverId;
 import dev.siaga.rules.failover.model.FailoverDecision.Release;
 import dev.siaga.rules.failover.model.FailoverDecision.Serve;
 import dev.siaga.rules.failover.model.FailoverDecision.StepDown;
+import dev.siaga.rules.failover.model.Member;
 import dev.siaga.rules.failover.model.Permit;
 import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.WaitOrder;
@@ -119,6 +120,11 @@ class DecisionExecutor {
             case FailoverDecision.StopReceiving r
             when r.reason() == Reason.REJOINING && followsSinceLastPoll(estate) ->
                 new Blocked("this city has been configured to follow since the last poll");
+            // Only a standby leader can show that it has stopped, and a city without one must follow all the same.
+            case FailoverDecision.StopReceiving r
+            when r.reason() == Reason.REJOINING
+                    && estate.observation().running(Member.Role.STANDBY_LEADER).isEmpty() ->
+                order(estate, new Order.Disconnect());
             case FailoverDecision.StopReceiving _ ->
                 order(estate, new Order.StopWalReceiver())
                         .then(() -> doneIf(pollShowsStop(estate), "no poll has shown yet that it receives nothing"));

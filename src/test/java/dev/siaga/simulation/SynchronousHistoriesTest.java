@@ -60,6 +60,12 @@ class SynchronousHistoriesTest {
         }
     }
 
+    @Test
+    void a_standby_disconnects_from_the_old_primary_before_it_follows_also_without_a_leader() {
+        hold(3, Estate.Commits.WAIT_OR_DEGRADE, List.of(3020247L));
+        hold(4, Estate.Commits.WAIT, List.of(3095569L));
+    }
+
     /** Two failovers in a row, with {@code Promote} set. */
     @Test
     void a_policy_that_permits_a_loss_loses_nothing_while_the_cities_that_have_everything_can_take_over() {
