@@ -196,10 +196,7 @@ final class Breakage {
                 yield Optional.of(etcd.space::give);
             }
             case QUORUM_WIPED -> restored(Backups.Backup.EMPTY);
-            case QUORUM_SET_BACK ->
-                restarts.emptyDatabaseCounts(etcd.backups.oldest())
-                        ? Optional.empty()
-                        : restored(etcd.backups.oldest());
+            case QUORUM_SET_BACK -> restored(etcd.backups.oldest());
             case ETCD_MAJORITY_DOWN -> {
                 List<Integer> some = new ArrayList<>();
                 for (int i = 0; i <= estate.places() / 2; i++) {
@@ -325,7 +322,9 @@ final class Breakage {
         Runnable up = etcdDown(all);
         return Optional.of(() -> {
             up.run();
-            estate.etcd.restore(backup);
+            if (!restarts.emptyDatabaseCounts(backup)) {
+                estate.etcd.restore(backup);
+            }
         });
     }
 }
