@@ -180,8 +180,15 @@ def segments(wal: Path, starts: list[Start]) -> list[Path]:
     later = {number for number in numbers.values() if number >= fork}
     if later and len(later) != max(later) - fork + 1:
         raise NotKept("a part of the WAL after %s is removed already" % str(starts[0]))
-    return sorted(file for file in every
-                  if later and (numbers.get(file, -2) >= fork - 1 or (wal / "archive_status" / (file.name + ".ready")).exists()))
+    if not later:
+        return []
+    return sorted({file for file, number in numbers.items() if number >= fork - 1} | unarchived(wal, set(every)))
+
+
+def unarchived(wal: Path, files: set[Path]) -> set[Path]:
+    """A crash recovery marks old segments as ready also in a database without an archive, so that none is removed."""
+    ready = {file for file in files if (wal / "archive_status" / (file.name + ".ready")).exists()}
+    return ready if ready and output("postgres", "-D", str(wal.parent), "-C", "archive_mode").strip() != "off" else set()
 
 
 def control_position(data: Path, field: str) -> int:

@@ -1,5 +1,6 @@
 package dev.siaga.install;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.siaga.lab.Command;
@@ -121,6 +122,21 @@ class GuardRewindIT {
         $as "$bin/psql" -h "$home/work" -qAt -c 'table own' -c 'table orders'
         """.formatted(
                         asStandby, page.substring(begin, page.indexOf("```", begin)))));
+    }
+
+    /** Patroni recovers a crashed primary with archive_mode on, whether it has an archive or not. */
+    @ParameterizedTest
+    @CsvSource({"off, 2", "on, 4"})
+    void wal_that_waits_for_the_archive_is_kept_only_if_there_is_an_archive(String archiveMode, String segments) {
+        assertEquals(List.of(segments), run("""
+        made source ''; echo "wal_keep_size = 1GB" >>source/postgresql.conf; start source; sql 'create table orders (id int)'
+        for segment in 1 2 3; do sql 'insert into orders values (0); select pg_switch_wal()' >/dev/null; done
+        stop source; cp -a source member; start member; sql 'insert into orders values (1)'; stop member
+        touch source/standby.signal; start source; sql 'select pg_promote()' >/dev/null; sql checkpoint
+        echo 'archive_mode = %s' >>member/postgresql.conf
+        for segment in 1 2; do $as touch member/pg_wal/archive_status/00000001000000000000000$segment.ready; done
+        rewind >/dev/null; ls siaga-kept-wal/* | grep -cE '^[0-9A-F]{24}$'
+        """.formatted(archiveMode)));
     }
 
     @Test
