@@ -18,7 +18,8 @@ import java.util.function.Function;
 
 /**
  * Asks the members one after the other until one answers or the time is over. A request that must not be repeated goes on to the next member only
- * while it is certain that no member has acted on it.
+ * while it is certain that no member has acted on it. The next member is the first that answers a read: a broken link can silence the own
+ * member and the leader together, and a permit doesn't last for two timeouts.
  */
 final class EtcdCalls {
     /** gRPC codes of a request that etcd understood and refused: invalid, not found, denied, precondition, out of range, unimplemented. */
@@ -40,6 +41,7 @@ final class EtcdCalls {
     private final Endpoints endpoints;
     private final Login login;
     private final Duration attempt;
+    private final MemberChecks checks;
     /** The members with which the token is being tried. */
     private final Set<URI> doubted = ConcurrentHashMap.newKeySet();
 
@@ -49,11 +51,21 @@ final class EtcdCalls {
         this.endpoints = endpoints;
         this.login = login;
         this.attempt = attempt;
+        this.checks = new MemberChecks(endpoints, this::whySilent);
+    }
+
+    private EtcdCalls(EtcdCalls same, Duration attempt) {
+        this.gateway = same.gateway;
+        this.exchange = same.exchange;
+        this.endpoints = same.endpoints;
+        this.login = same.login;
+        this.attempt = attempt;
+        this.checks = same.checks;
     }
 
     /** The same, where each member has at least this long to finish an answer. One that doesn't begin to answer is still left soon. */
     EtcdCalls givingEach(Duration time) {
-        return time.compareTo(attempt) > 0 ? new EtcdCalls(gateway, exchange, endpoints, login, time) : this;
+        return time.compareTo(attempt) > 0 ? new EtcdCalls(this, time) : this;
     }
 
     /** One call of the gateway: its place, its body, how to read its answer, and whether a second run of it does harm. */
@@ -73,13 +85,23 @@ final class EtcdCalls {
         long deadline = System.nanoTime() + within.toNanos();
         var failures = new ArrayList<String>();
         boolean sent = false;
-        for (URI member : endpoints.inOrder(System.nanoTime())) {
-            Duration left = Duration.ofNanos(deadline - System.nanoTime());
-            if (!left.isPositive() || (sent && !call.repeatable())) {
+        endpoints.dueForCheck(System.nanoTime()).ifPresent(checks::start);
+        var untried = new ArrayList<>(endpoints.inOrder());
+        while (!untried.isEmpty()) {
+            boolean chooses = !failures.isEmpty() && untried.size() > 1;
+            if (deadline - System.nanoTime() <= 0 || (sent && !call.repeatable())) {
+                untried.stream().filter(_ -> chooses).forEach(checks::start); // for the next request
                 break;
             }
+            Optional<URI> next =
+                    chooses ? checks.firstToAnswer(untried, deadline, failures::add) : Optional.of(untried.getFirst());
+            if (next.isEmpty()) {
+                break;
+            }
+            URI member = next.get();
+            untried.remove(member);
             Optional<String> shown = login.token();
-            switch (askOne(member, call, shown, deadline)) {
+            switch (noted(member, askOne(member, call, shown, deadline))) {
                 case Outcome.Done<T>(T value, Revision revision) -> {
                     login.answered(shown, revision);
                     return new QuorumAnswer.Answered<>(value, revision);
@@ -99,7 +121,7 @@ final class EtcdCalls {
         return unavailable(failures, sent);
     }
 
-    /** Asks each member for what only that one knows. Those that don't answer are told as such, and the others are asked all the same. */
+    /** Asks each member for what only that one knows. The order of the members stays, because such an answer may need no majority. */
     <T> Map<URI, QuorumAnswer<T>> askEach(Call<T> call, Duration each) {
         Map<URI, QuorumAnswer<T>> answers = new LinkedHashMap<>();
         for (URI member : endpoints.all()) {
@@ -126,7 +148,7 @@ final class EtcdCalls {
 
     /** Whether a read without a token is turned away. Empty if no member says. The order of the members stays. */
     Optional<Boolean> asksWhoSpeaks(Duration each) {
-        for (URI member : endpoints.inOrder(System.nanoTime())) {
+        for (URI member : endpoints.inOrder()) {
             Outcome<Boolean> said = send(member, ANY_QUESTION, Optional.empty(), System.nanoTime() + each.toNanos());
             if (said instanceof Outcome.Done) {
                 return Optional.of(false);
@@ -148,11 +170,15 @@ final class EtcdCalls {
         Outcome<T> result = first instanceof Outcome.Refused<T>(String reason) && Login.isWanted(reason)
                 ? askAsUser(member, call, token, reason, deadline)
                 : first;
-        if (result instanceof Outcome.Failed<T>(String _, boolean sent)) {
+        if (result instanceof Outcome.Failed<T>(String _, boolean sent) && sent && token.isPresent()) {
+            doubt(member, token);
+        }
+        return result;
+    }
+
+    private <T> Outcome<T> noted(URI member, Outcome<T> result) {
+        if (result instanceof Outcome.Failed) {
             endpoints.failed(member, System.nanoTime());
-            if (sent && token.isPresent()) {
-                doubt(member, token);
-            }
         } else {
             endpoints.answered(member);
         }
@@ -186,7 +212,18 @@ final class EtcdCalls {
     }
 
     private boolean answers(URI member, Optional<String> token) {
-        return !(send(member, ANY_QUESTION, token, System.nanoTime() + attempt.toNanos()) instanceof Outcome.Failed);
+        return whySilent(member, token).isEmpty();
+    }
+
+    private Optional<String> whySilent(URI member) {
+        return whySilent(member, login.token());
+    }
+
+    private Optional<String> whySilent(URI member, Optional<String> token) {
+        return send(member, ANY_QUESTION, token, System.nanoTime() + attempt.toNanos())
+                        instanceof Outcome.Failed<Boolean>(String reason, boolean _)
+                ? Optional.of(reason)
+                : Optional.empty();
     }
 
     private Outcome<String> logIn(URI member, Optional<String> unknown, String reason, long deadline) {

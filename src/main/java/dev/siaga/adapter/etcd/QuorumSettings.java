@@ -29,7 +29,7 @@ public interface QuorumSettings {
     @WithDefault("1500ms")
     Duration attempt();
 
-    /** How long a member that failed is asked last. */
+    /** After the own city's member has failed, the pause between two checks of whether it answers again. */
     @WithDefault("3S")
     Duration avoid();
 

@@ -10,6 +10,7 @@ import dev.siaga.adapter.ClientsOnly;
 import dev.siaga.adapter.RawPeer;
 import dev.siaga.adapter.etcd.QuorumAnswer.Answered;
 import dev.siaga.adapter.etcd.QuorumAnswer.Unavailable;
+import dev.siaga.lab.Patience;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.quarkus.tls.TlsConfigurationRegistry;
@@ -193,6 +194,24 @@ class MisbehavingMemberTest {
                     Unavailable.class,
                     assertTimeoutPreemptively(
                             Duration.ofSeconds(20), () -> client.longRead(List.of(), Duration.ofMinutes(10))));
+        }
+    }
+
+    /** As when the link to the leader's city is broken: the own member has no leader, and the leader can't be reached. */
+    @Test
+    void twoSilentMembersCostOneAttemptAndOnlyOnce() {
+        try (var own = RawPeer.that((_, in, _) -> in.readAllBytes());
+                var leader = RawPeer.that((_, in, _) -> in.readAllBytes());
+                var third = answering(200, "{\"header\":{\"revision\":\"9\"}}")) {
+            client(third.address()).get("/siaga/a", Duration.ofSeconds(30)); // the first call of a JVM is slow
+            var client = client(own.address(), leader.address(), third.address());
+
+            assertInstanceOf(
+                    Answered.class, client.get("/siaga/a", settings.attempt().multipliedBy(2)));
+            Patience.throughout(
+                    settings.avoid().plus(settings.attempt()),
+                    Duration.ofMillis(200),
+                    () -> assertInstanceOf(Answered.class, client.get("/siaga/a", settings.attempt())));
         }
     }
 
