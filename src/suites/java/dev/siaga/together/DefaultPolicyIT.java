@@ -10,6 +10,7 @@ import org.junit.platform.suite.api.SelectClasses;
             "dev.siaga.lab.estate.SynchronousHandoverIT",
             "dev.siaga.lab.estate.DefaultPartitionIT",
             "dev.siaga.lab.estate.LaggingConsumerIT",
-            "dev.siaga.lab.estate.SynchronousDrainIT"
+            "dev.siaga.lab.estate.SynchronousDrainIT",
+            "dev.siaga.lab.estate.UnfencedIT"
         })
 class DefaultPolicyIT {}
