@@ -178,10 +178,10 @@ def segments(wal: Path, starts: list[Start]) -> list[Path]:
     numbers = {file: number for file, number in every.items() if int(file.name[:8], 16) in [start.timeline for start in starts]}
     fork = starts[0].position // size
     later = {number for number in numbers.values() if number >= fork}
-    if later and len(later) != max(later) - fork + 1:
-        raise NotKept("a part of the WAL after %s is removed already" % str(starts[0]))
     if not later:
         return []
+    if len(later) != max(later) - fork + 1:
+        raise NotKept("a part of the WAL after %s is removed already" % str(starts[0]))
     return sorted({file for file, number in numbers.items() if number >= fork - 1} | unarchived(wal, set(every)))
 
 
