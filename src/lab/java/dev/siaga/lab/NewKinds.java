@@ -8,11 +8,12 @@ import java.util.Optional;
 
 /** An API server needs up to 30 s to learn of a custom kind: after that was defined, and after each of its own starts. */
 public final class NewKinds {
-    /** What is said meanwhile: by an admission policy whose parameter the kind is, by kubectl, and while the webhook of the kind's operator starts. */
+    /** What is said meanwhile: by an admission policy whose parameter the kind is, by kubectl, by the Java client, and while the webhook of the kind's operator starts. */
     private static final List<String> UNLEARNED = List.of(
             "not yet synced to use for admission",
             "failed to find resource referenced by paramKind",
             "ensure CRDs are installed first",
+            "Could not find a registered handler",
             "failed calling webhook");
 
     private static final Duration LEARNING = Duration.ofSeconds(60);
