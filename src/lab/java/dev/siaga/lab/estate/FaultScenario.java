@@ -63,6 +63,7 @@ abstract class FaultScenario {
     private Instant fault;
     private long epoch;
     private int handovers;
+    private Runnable restorePolicy = () -> {};
 
     @BeforeAll
     void up(LentEstate estates) throws Exception {
@@ -119,6 +120,8 @@ abstract class FaultScenario {
     @AfterEach
     void converges_and_never_had_two_writers(TestInfo scenario) {
         running.verifyHealed(toHeal());
+        restorePolicy.run();
+        restorePolicy = () -> {};
         assertEquals(List.of(), lab().linesOfSiaga("is denied by the quorum"));
         progress.say("HEALED " + scenario.getDisplayName());
     }
@@ -153,8 +156,10 @@ abstract class FaultScenario {
         return lab().city(city.name()).client();
     }
 
-    /** A city whose database is down gives primacy up after {@link #DOWN_AFTER}. */
+    /** A city whose database is down gives primacy up after {@link #DOWN_AFTER}, until this scenario ends. */
     void giveUpSoon() {
+        var usual = running.policies().specs();
+        restorePolicy = () -> running.policies().restore(usual);
         patchPolicy("{\"databaseDownAfter\": \"%ds\"}".formatted(DOWN_AFTER.toSeconds()));
     }
 
