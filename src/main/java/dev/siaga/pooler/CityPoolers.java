@@ -32,7 +32,7 @@ final class CityPoolers {
 
     private static final Duration POLL_EVERY = Duration.ofSeconds(15);
 
-    /** For a pooler that may still be paused, or has to reconnect. */
+    /** For a pooler that may still be paused, or has to give up its connections. */
     private static final Duration RETRY_EVERY = Duration.ofSeconds(1);
 
     private final EstateState estate;
@@ -151,6 +151,7 @@ final class CityPoolers {
         if (isDue(retriedAt, RETRY_EVERY, now)) {
             retriedAt = now;
             idle().filter(PoolerPod::mayBePaused).forEach(PoolerPod::resume);
+            idle().filter(PoolerPod::dropDue).forEach(PoolerPod::retryDrop);
             idle().filter(PoolerPod::reconnectDue).forEach(PoolerPod::reconnect);
         }
     }

@@ -10,6 +10,7 @@ import dev.siaga.rules.watch.Finding;
 import dev.siaga.rules.watch.Reason;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,9 @@ final class PoolerPod {
 
     /** How long a transaction on an old primary may go on before its clients are disconnected. */
     private static final Duration KILL_AFTER = Duration.ofSeconds(1);
+
+    /** About as long as Linux waits for a server that is gone. Later, a drop would only disturb clients of the new primary. */
+    private static final Duration RETRY_DROP_FOR = Duration.ofMinutes(15);
 
     interface Connector {
         AdminConsole console() throws IOException;
@@ -55,6 +59,7 @@ final class PoolerPod {
     private volatile List<String> listed = List.of();
     private volatile List<String> paused = List.of();
     private volatile boolean reconnectDue;
+    private volatile Instant dropDueUntil = Instant.EPOCH;
     private volatile Optional<Finding> found = Optional.empty();
 
     PoolerPod(EstateKey estate, String name, Connector connector, OperatorClock clock, Executor threads) {
@@ -133,6 +138,17 @@ final class PoolerPod {
 
     /** A client whose primary has lost power would wait for a TCP timeout, and only {@code KILL} ends that wait. */
     void drop() {
+        dropDueUntil = clock.now().plus(RETRY_DROP_FOR);
+        retryDrop();
+    }
+
+    /** It stays due until the pooler has answered all its commands. */
+    boolean dropDue() {
+        return clock.now().isBefore(dropDueUntil);
+    }
+
+    void retryDrop() {
+        Instant due = dropDueUntil;
         submit((console, databases) -> {
             console.reconnect(names(databases));
             clock.sleep(KILL_AFTER);
@@ -144,6 +160,9 @@ final class PoolerPod {
                 mayBePaused = true;
                 console.kill(stuck);
                 console.resume(stuck);
+            }
+            if (dropDueUntil.equals(due)) {
+                dropDueUntil = Instant.EPOCH;
             }
         });
     }

@@ -159,8 +159,9 @@ class PoolerPodIT {
         }
     }
 
-    @Test
-    void a_drop_ends_the_wait_for_a_server_that_never_answers() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_drop_ends_the_wait_for_a_server_that_never_answers(boolean frozenAtFirst) throws Exception {
         try (var waiting = pgbouncer.connect("orders");
                 var reports = pgbouncer.connect("reports")) {
             var stuck = ask(waiting, "pg_sleep(600)");
@@ -168,12 +169,23 @@ class PoolerPodIT {
                     .until(() -> answer(ask(reports, "count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"))
                             .equals("1"));
 
-            run(pod, PoolerPod::drop);
+            pgbouncer.signal(frozenAtFirst ? "STOP" : "CONT");
+            try {
+                run(pod, PoolerPod::drop);
+            } finally {
+                pgbouncer.signal("CONT");
+            }
+            retryDropWhileDue();
 
             assertInstanceOf(
                     SQLException.class,
                     assertThrows(ExecutionException.class, () -> answer(stuck)).getCause());
-            assertEquals("1", answer(ask(reports, "1")));
+            // PostgreSQL doesn't notice that the client of a sleeping session is gone.
+            assertEquals(
+                    "t",
+                    answer(ask(
+                            reports,
+                            "pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")));
             try (var again = pgbouncer.connect("orders")) {
                 assertEquals("1", answer(ask(again, "1")));
             }
@@ -186,6 +198,7 @@ class PoolerPodIT {
             String before = answer(ask(idle, "pg_backend_pid()"));
 
             run(pod, PoolerPod::drop);
+            retryDropWhileDue();
 
             assertNotEquals(before, answer(ask(idle, "pg_backend_pid()")));
         }
@@ -277,6 +290,16 @@ class PoolerPodIT {
 
         await().atMost(SOON).until(() -> pod.idle() && openFiles() < before + 10);
         assertTrue(pod.answers());
+    }
+
+    /** As the operator does. On a busy machine any command can take longer than its timeout. */
+    private void retryDropWhileDue() {
+        await().atMost(SOON).until(() -> {
+            if (pod.dropDue()) {
+                run(pod, PoolerPod::retryDrop);
+            }
+            return !pod.dropDue();
+        });
     }
 
     private static long openFiles() throws IOException {
