@@ -51,7 +51,7 @@ final class EtcdCalls {
         this.endpoints = endpoints;
         this.login = login;
         this.attempt = attempt;
-        this.checks = new MemberChecks(endpoints, this::whySilent);
+        this.checks = new MemberChecks(member -> noted(member, check(member, login.token())));
     }
 
     private EtcdCalls(EtcdCalls same, Duration attempt) {
@@ -88,13 +88,7 @@ final class EtcdCalls {
         endpoints.dueForCheck(System.nanoTime()).ifPresent(checks::start);
         var untried = new ArrayList<>(endpoints.inOrder());
         while (!untried.isEmpty()) {
-            boolean chooses = !failures.isEmpty() && untried.size() > 1;
-            if (deadline - System.nanoTime() <= 0 || (sent && !call.repeatable())) {
-                untried.stream().filter(_ -> chooses).forEach(checks::start); // for the next request
-                break;
-            }
-            Optional<URI> next =
-                    chooses ? checks.firstToAnswer(untried, deadline, failures::add) : Optional.of(untried.getFirst());
+            Optional<URI> next = next(untried, failures, deadline, !sent || call.repeatable());
             if (next.isEmpty()) {
                 break;
             }
@@ -119,6 +113,19 @@ final class EtcdCalls {
             }
         }
         return unavailable(failures, sent);
+    }
+
+    /** Empty if the request ends here. The checks that it starts then serve the next request. */
+    private Optional<URI> next(List<URI> untried, List<String> failures, long deadline, boolean maySend) {
+        boolean goesOn = maySend && deadline - System.nanoTime() > 0;
+        if (failures.isEmpty() || untried.size() == 1) {
+            return goesOn ? Optional.of(untried.getFirst()) : Optional.empty();
+        }
+        if (goesOn) {
+            return checks.firstToAnswer(untried, deadline, failures::add);
+        }
+        untried.forEach(checks::start);
+        return Optional.empty();
     }
 
     /** Asks each member for what only that one knows. The order of the members stays, because such an answer may need no majority. */
@@ -212,18 +219,11 @@ final class EtcdCalls {
     }
 
     private boolean answers(URI member, Optional<String> token) {
-        return whySilent(member, token).isEmpty();
+        return !(check(member, token) instanceof Outcome.Failed);
     }
 
-    private Optional<String> whySilent(URI member) {
-        return whySilent(member, login.token());
-    }
-
-    private Optional<String> whySilent(URI member, Optional<String> token) {
-        return send(member, ANY_QUESTION, token, System.nanoTime() + attempt.toNanos())
-                        instanceof Outcome.Failed<Boolean>(String reason, boolean _)
-                ? Optional.of(reason)
-                : Optional.empty();
+    private Outcome<Boolean> check(URI member, Optional<String> token) {
+        return send(member, ANY_QUESTION, token, System.nanoTime() + attempt.toNanos());
     }
 
     private Outcome<String> logIn(URI member, Optional<String> unknown, String reason, long deadline) {

@@ -14,17 +14,15 @@ import java.util.function.Function;
 
 /** Finds out which members reach a majority, without making a request wait for one that doesn't. */
 final class MemberChecks {
-    private record Result(URI member, Optional<String> failure) {}
+    private record Result(URI member, EtcdCalls.Outcome<?> outcome) {}
 
-    private final Endpoints endpoints;
-    private final Function<URI, Optional<String>> question;
+    private final Function<URI, EtcdCalls.Outcome<?>> question;
 
     /** One for each member, however many requests have failed. */
     private final Map<URI, CompletableFuture<Result>> running = new ConcurrentHashMap<>();
 
-    /** @param question asks for something that needs a majority, and returns why the member didn't answer */
-    MemberChecks(Endpoints endpoints, Function<URI, Optional<String>> question) {
-        this.endpoints = endpoints;
+    /** @param question asks for something that needs a majority */
+    MemberChecks(Function<URI, EtcdCalls.Outcome<?>> question) {
         this.question = question;
     }
 
@@ -43,11 +41,10 @@ final class MemberChecks {
                     failures.accept("no other member has answered in time");
                     break;
                 }
-                if (result.failure().isEmpty()) {
+                if (!(result.outcome() instanceof EtcdCalls.Outcome.Failed<?> failed)) {
                     return Optional.of(result.member());
                 }
-                failures.accept(
-                        result.member().getHost() + ": " + result.failure().get());
+                failures.accept(result.member().getHost() + ": " + failed.reason());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -59,17 +56,8 @@ final class MemberChecks {
         return running.compute(
                 member,
                 (_, last) -> last == null || last.isDone()
-                        ? CompletableFuture.supplyAsync(() -> ask(member), Thread::startVirtualThread)
+                        ? CompletableFuture.supplyAsync(
+                                () -> new Result(member, question.apply(member)), Thread::startVirtualThread)
                         : last);
-    }
-
-    private Result ask(URI member) {
-        Optional<String> failure = question.apply(member);
-        if (failure.isPresent()) {
-            endpoints.failed(member, System.nanoTime());
-        } else {
-            endpoints.answered(member);
-        }
-        return new Result(member, failure);
     }
 }
