@@ -82,7 +82,6 @@ RUNS ?= 3
 bench-failover: preflight image-base target/test.classpath ## Every fault on Siaga and on one Patroni cluster stretched over the same cities, RUNS= rounds, SCENARIO= for some, LOAD=pgbench with load and distance, at RATE= or the highest steady one, SIZE=large with 1.5 GB and fsync (docs/performance.md)
 	@tools/install >/dev/null
 	@$(MVN) -q package -DskipTests
-	@test -n "$(SIAGA_NATIVE)" || $(MAKE) --no-print-directory image
 	@$(IN_SANDBOX) dev.siaga.lab.estate.BenchMain $(RUN) $(RUNS) "$(LOAD)" $(or $(RATE),0) "$(SIZE)" $(SCENARIO)
 
 SLOS ?= 1000

@@ -6,14 +6,15 @@ import dev.siaga.lab.Program;
 import dev.siaga.lab.Progress;
 import dev.siaga.lab.Tools;
 import java.io.File;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  */
 public final class ImageMain {
     private static final Path APPLICATION = Path.of("target/quarkus-app");
+    private static final Path FOLDER = Tools.repository().resolve("target/image");
     private static final String HOME = "https://placeholder.example.org/siaga";
 
     private ImageMain() {}
@@ -53,32 +55,37 @@ public final class ImageMain {
     }
 
     /**
-     * The image that the lab runs, as an archive. It has the executable that {@code SIAGA_NATIVE} names, or else the jars.
-     * It is the one of {@code make image}, with its AOT cache, if that is up to date.
+     * The image that the lab runs, as an archive. It has the executable that {@code SIAGA_NATIVE} names, or else the jars
+     * with their AOT cache. Without the cache, the JVMs of three cities start so slowly on two cores that permits expire.
+     * The recording needs a sandbox in which no city runs.
      */
     public static synchronized Path ofThisBuild() {
-        Path folder = Tools.repository().resolve("target/image");
         Optional<Path> executable = OperatorProgram.chosen().executable();
         File built = executable.orElse(OperatorJar.FILE).toFile();
         List<Path> archives = (executable.isPresent() ? Stream.of("lab-native.tar") : Stream.of("siaga.tar", "lab.tar"))
-                .map(folder::resolve)
+                .map(FOLDER::resolve)
                 .toList();
         return archives.stream()
                 .filter(archive -> archive.toFile().lastModified() > built.lastModified())
                 .findFirst()
-                .orElseGet(() -> of(executable.orElse(OperatorJar.FILE.getParent()), archives.getLast()));
+                .orElseGet(() -> forLab(
+                        executable.orElse(OperatorJar.FILE.getParent()), archives.getLast(), executable.isEmpty()));
     }
 
     /** The image of any build's jars or executable, without an AOT cache. */
     public static Path of(Path application, Path archive) {
-        Path folder = Tools.repository().resolve("target/image");
-        String base = folder.resolve(Files.isRegularFile(application) ? "native-base" : "base")
+        return forLab(application, archive, false);
+    }
+
+    private static Path forLab(Path application, Path archive, boolean cached) {
+        String base = FOLDER.resolve(Files.isRegularFile(application) ? "native-base" : "base")
                 .toString();
-        try {
-            // Several labs may start at once.
-            Path part = archive.resolveSibling(UUID.randomUUID() + ".tar");
-            new ImagePlan(base, application, Map.of(), Instant.EPOCH)
-                    .write(part, Files.createDirectories(folder.resolve("layers")), Optional.empty());
+        var plan = new ImagePlan(base, application, Map.of(), Instant.EPOCH);
+        // Several labs may start at once.
+        try (var file = FileChannel.open(FOLDER.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = file.lock()) {
+            Path part = archive.resolveSibling("part.tar");
+            write(FOLDER, part, plan, cached);
             return Files.move(part, archive, StandardCopyOption.ATOMIC_MOVE);
         } catch (Exception e) {
             throw new IllegalStateException("the image of " + application + " can't be made: " + e.getMessage(), e);
@@ -86,13 +93,16 @@ public final class ImageMain {
     }
 
     private static void make(Path folder, String name, ImagePlan plan, boolean cached) throws Exception {
-        Path layers = Files.createDirectories(folder.resolve("layers"));
-        Optional<Path> cache = cached ? Optional.of(cache(folder, plan.bare(), layers)) : Optional.empty();
         Path archive = folder.resolve(name);
-        String digest = plan.write(archive, layers, cache);
+        String digest = write(folder, archive, plan, cached);
         System.out.printf(
                 "RESULT name=image file=%s mib=%d cache=%s digest=%s%n",
                 Path.of("").toAbsolutePath().relativize(archive), Files.size(archive) >> 20, cached, digest);
+    }
+
+    private static String write(Path folder, Path archive, ImagePlan plan, boolean cached) throws Exception {
+        Path layers = Files.createDirectories(folder.resolve("layers"));
+        return plan.write(archive, layers, cached ? Optional.of(cache(folder, plan.bare(), layers)) : Optional.empty());
     }
 
     private static Path cache(Path folder, ImagePlan bare, Path layers) throws Exception {
