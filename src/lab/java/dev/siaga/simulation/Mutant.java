@@ -33,7 +33,7 @@ enum Mutant {
     NONE,
     /** Nobody waits until the last holder has stopped. AgentFenceTest shows it. */
     SKIP_GRACE,
-    /** The permit counts from the arrival of the answer, not from the sending of the keep-alive. */
+    /** The permit counts from the arrival of the answer, not from the sending of the keep-alive. LateMessagesTest shows it. */
     PERMIT_FROM_ANSWER,
     /** The permit lasts as long as the lease. */
     PERMIT_WITHOUT_MARGIN,

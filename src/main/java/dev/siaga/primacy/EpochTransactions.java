@@ -59,7 +59,7 @@ public class EpochTransactions {
      * @param seen what the quorum had said before the decision. A later reading may show another city's win
      */
     public boolean acquire(EstateState estate, QuorumReading seen, long epoch, String reason) {
-        Optional<Sessions.Proof> session = session(estate);
+        Optional<Sessions.Proof> session = freshSession(estate);
         // Read once, because another thread may poll meanwhile.
         Observation polled = estate.observation();
         Optional<String> system = polled.systemIdentifier();
@@ -311,6 +311,19 @@ public class EpochTransactions {
                         new Compare.ModifiedAt(key.epochKey(), seen.epochRevision()))
                 .then(QuorumWrites.epoch(key, record.get()), QuorumWrites.beacon(estate, heartbeat, session));
         return etcd.applied(txn, estate.patience());
+    }
+
+    /**
+     * The first permit counts from this keep-alive. After an older one it would be short while the promotion keeps the
+     * Nodes busy, or have ended already, and the fence would stop the new primary.
+     */
+    private Optional<Sessions.Proof> freshSession(EstateState estate) {
+        Timing timing = estate.estate().timing();
+        long recent = timing.renewEvery().dividedBy(2).toNanos();
+        return session(estate)
+                .flatMap(last -> estate.clock().nanoTime() - last.sentNanos() < recent
+                        ? Optional.of(last)
+                        : PermitRequest.session(sessions, timing, List.of(estate)));
     }
 
     private Optional<Sessions.Proof> session(EstateState estate) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.siaga.rules.failover.model.Quorum;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * it back for a planned move. Then the first wish arrives, and nobody holds primacy. Faults at random come to this once in thousands of histories.
  */
 class LateMessagesTest {
-    private static final long SEED = 2;
+    private static final long SEED = 3;
 
     @Test
     void an_epoch_that_was_given_back_is_not_won_again_by_a_wish_that_comes_late() {
@@ -26,6 +27,33 @@ class LateMessagesTest {
         String why = play(Mutant.NO_EPOCH_COMPARE).orElseThrow().getMessage();
 
         assertTrue(why.startsWith("I3:") && why.contains("under which"), why);
+    }
+
+    @Test
+    void a_permit_that_counts_from_a_late_answer_outlasts_the_lease() {
+        long seed = LongStream.range(1, 100)
+                .filter(each -> lateThenCutOff(each, Mutant.PERMIT_FROM_ANSWER)
+                        .filter(why -> why.getMessage().startsWith("I2:"))
+                        .isPresent())
+                .findFirst()
+                .orElseThrow();
+
+        assertEquals(Optional.empty(), lateThenCutOff(seed, Mutant.NONE));
+    }
+
+    private static Optional<Throwable> lateThenCutOff(long seed, Mutant mutant) {
+        SimEstate estate = new SimEstate(seed, 3, mutant, null);
+        SimCity primary = Histories.atRest(estate);
+        Histories.strike(estate, Fault.ETCD_ANSWERS_LATE, primary);
+        Histories.pass(estate, 5);
+        estate.witness.moments = (what, city) -> {
+            if (what.equals("permit") && city == primary) {
+                estate.witness.moments = (_, _) -> {};
+                Histories.strike(estate, Fault.CITY_CUT_OFF, primary);
+            }
+        };
+        Histories.pass(estate, 30);
+        return estate.world.failure();
     }
 
     private static Optional<Throwable> play(Mutant mutant) {
