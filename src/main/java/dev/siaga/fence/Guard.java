@@ -97,7 +97,7 @@ public class Guard {
         Finding found = gravest(
                 shared(),
                 ofComponent(estate),
-                calm && listedSound(estate) ? new Stands() : own(estate).ensure(),
+                calm && listedSound(estate) ? new Stands() : own(estate).ensure(() -> stillManaged(estate)),
                 permit(estate));
         boolean anew = estate.guard().kept(found instanceof Kept(String what) ? Optional.of(what) : Optional.empty());
         switch (found) {
@@ -115,6 +115,22 @@ public class Guard {
         }
     }
 
+    /**
+     * Asks the API server, because this replica may not have seen yet that another one has removed the fence. A binding
+     * without a permit would stop the primary, and after the policy has gone nobody would remove it.
+     */
+    private boolean stillManaged(EstateState estate) {
+        return policy(estate).filter(policy -> !policy.isMarkedForDeletion()).isPresent()
+                && new Permits(client).stored(estate.key()) != null;
+    }
+
+    private Optional<FailoverPolicy> policy(EstateState estate) {
+        return Optional.ofNullable(client.resources(FailoverPolicy.class)
+                .inNamespace(estate.key().namespace())
+                .withName(estate.key().policy())
+                .get());
+    }
+
     /** What the keeper's last look found: it reads the permit all the time, and puts it back itself. */
     private static Finding permit(EstateState estate) {
         return estate.guard().permitKept()
@@ -129,11 +145,7 @@ public class Guard {
 
     private void tell(EstateState estate, Reason reason, String what) {
         LOG.warnf("estate=%s %s", estate.key(), what);
-        Optional.ofNullable(client.resources(FailoverPolicy.class)
-                        .inNamespace(estate.key().namespace())
-                        .withName(estate.key().policy())
-                        .get())
-                .ifPresent(policy -> announcer.warning(policy, reason.word(), what));
+        policy(estate).ifPresent(policy -> announcer.warning(policy, reason.word(), what));
     }
 
     /** Makes the guard what it must be; answers what keeps it from standing, with the remedy. */

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -50,13 +51,18 @@ record GuardPart<T extends HasMetadata>(
     }
 
     Finding ensure() {
+        return ensure(() -> true);
+    }
+
+    /** @param needed is asked before a missing object is put back, and after it: its owner may go meanwhile */
+    Finding ensure(BooleanSupplier needed) {
         T present = kept(found());
         if (present != null && stands.test(present)) {
             return present.isMarkedForDeletion() ? Finding.Kept.of(name()) : new Finding.Stands();
         }
         String fault = name() + (present == null ? " is missing" : " was edited or is of an earlier version");
         try {
-            return present == null ? putBack() : putRight(present);
+            return present == null ? putBackIf(needed) : putRight(present);
         } catch (KubernetesClientException e) {
             return switch (e.getCode()) {
                 case HttpURLConnection.HTTP_CONFLICT ->
@@ -108,6 +114,17 @@ record GuardPart<T extends HasMetadata>(
         } catch (KubernetesClientException e) {
             return found();
         }
+    }
+
+    private Finding putBackIf(BooleanSupplier needed) {
+        if (needed.getAsBoolean()) {
+            Finding done = putBack();
+            if (needed.getAsBoolean()) {
+                return done;
+            }
+            letGo();
+        }
+        return new Finding.Broken(name() + " is missing, and the FailoverPolicy or its permit was deleted");
     }
 
     private Finding putBack() {

@@ -7,6 +7,7 @@ import static dev.siaga.fence.GuardedCity.renewal;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -347,6 +348,50 @@ class GuardIT {
         assertNull(permit());
         city.awaitVerdict(NO_PERMIT, Lock.ENDPOINTS, renewal(Instant.now()));
         city.estate().guard().permitKept(false);
+    }
+
+    @Test
+    void a_replica_that_has_not_seen_the_deletion_of_the_policy_puts_no_binding_back() {
+        city.permit(new Permit.Standby(1));
+        city.estate().permitSeen(new Permit.Standby(1));
+        var policy = city.admin()
+                .resources(FailoverPolicy.class)
+                .inNamespace(ORDERS.namespace())
+                .withName(ORDERS.policy());
+        FailoverPolicy again = policy.edit(held -> {
+            held.addFinalizer(AdmissionManifest.IN_FORCE);
+            return held;
+        });
+        again.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(ORDERS.namespace())
+                .withName(ORDERS.policy())
+                .build());
+
+        policy.delete();
+        city.guard().remove(ORDERS);
+        assertNoBindingAfterCheck("while the policy is being deleted");
+        Force.dropFinalizers(policy);
+        assertNoBindingAfterCheck("after it has gone");
+        city.permits().delete(ORDERS);
+        city.admin().resource(again).create();
+        assertNoBindingAfterCheck("before the next policy has a permit");
+    }
+
+    @Test
+    void a_binding_that_was_put_back_while_the_policy_went_is_removed_again() {
+        var wanted = AdmissionManifest.binding(ORDERS, city.estate().local());
+        city.guard().remove(ORDERS);
+        var part = new GuardPart<>(bindings(), wanted, _ -> true, present -> present);
+
+        assertInstanceOf(GuardPart.Finding.Broken.class, part.ensure(() -> binding() == null));
+
+        assertNull(binding());
+    }
+
+    private static void assertNoBindingAfterCheck(String when) {
+        city.estate().guard().changed();
+        city.guard().check(city.estate());
+        assertNull(binding(), when);
     }
 
     @Test
