@@ -176,7 +176,14 @@ class ReinstallIT extends FaultScenario {
         lost.install(old());
 
         var next = takenOver(scenario + "-takeover");
-        awaitDecision(List.of(old()), REASON);
+        // Whether Patroni ends its bootstrap before the permit is closed decides which reason the city gives.
+        running()
+                .until(
+                        "the city to name the remedy",
+                        PATIENCE,
+                        () -> status(old())
+                                .filter(said -> said.lastDecision().message().endsWith("as a standby of " + next))
+                                .isPresent());
         running()
                 .until(
                         "the empty database to be read-only",

@@ -5,7 +5,9 @@ import static dev.siaga.rules.failover.Given.JAKARTA;
 import static dev.siaga.rules.failover.Given.SURABAYA;
 import static dev.siaga.rules.failover.Given.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.siaga.adapter.patroni.Reported;
 import dev.siaga.rules.failover.model.Estate;
 import dev.siaga.rules.failover.model.FailoverDecision.Hold;
 import dev.siaga.rules.failover.model.Heartbeat;
@@ -14,7 +16,10 @@ import dev.siaga.rules.failover.model.Reason;
 import dev.siaga.rules.failover.model.Snapshot;
 import dev.siaga.rules.words.City;
 import dev.siaga.simulation.Altered;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A city that lacks something to decide by changes nothing, and says what it lacks. */
@@ -53,6 +58,20 @@ class MissingFactsTest {
                 new Hold(
                         Reason.LOCAL_CITY_UNOBSERVED, "no Patroni member of this city answers; a is silent: timed out"),
                 in(BANDUNG).observation(Given.silentSince(Given.NOW)).decision());
+    }
+
+    @Test
+    void a_city_whose_new_cluster_cannot_finish_its_bootstrap_is_told_the_remedy() {
+        var unfinished = new Observation.Observed(
+                Given.NOW,
+                List.of(Reported.stopped("a", "stopped", Optional.empty())),
+                Optional.empty(),
+                Duration.ZERO);
+
+        var decision = in(BANDUNG).observation(unfinished).decision();
+
+        assertEquals(Reason.LOCAL_CITY_UNOBSERVED, decision.reason());
+        assertTrue(decision.message().endsWith("install it again as a standby of jakarta"), decision::message);
     }
 
     @Test

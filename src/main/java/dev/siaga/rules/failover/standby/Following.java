@@ -23,12 +23,19 @@ public final class Following {
 
     public static FailoverDecision awaitConfiguration(Snapshot s, Holder h) {
         return s.observation().settings().isEmpty()
-                ? new Hold(
-                        Reason.LOCAL_CITY_UNOBSERVED,
-                        "no %s member of this city answers%s"
-                                .formatted(s.engineName(), UnreachableMembers.cause(s.observation())))
+                ? new Hold(Reason.LOCAL_CITY_UNOBSERVED, whyUnconfigured(s, h))
                 : new Hold(
                         Reason.UPSTREAM_UNKNOWN, "there is no CityCluster " + h.city() + " to stream from: apply it");
+    }
+
+    /** The launcher lets no new database start as primary, so a cluster that was installed as one never gets that far. */
+    private static String whyUnconfigured(Snapshot s, Holder h) {
+        String silence = UnreachableMembers.cause(s.observation());
+        return s.observation().members().isEmpty() || !silence.isEmpty()
+                ? "no %s member of this city answers%s".formatted(s.engineName(), silence)
+                : ("this city's %s members answer, but show no configuration. If the cluster is new and empty,"
+                                + " delete it with its data, and install it again as a standby of %s")
+                        .formatted(s.engineName(), h.city());
     }
 
     public static Optional<FailoverDecision> awaitPrimary(Snapshot s, Reachable q, Holder h) {
