@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -375,6 +376,10 @@ class GuardIT {
         city.permits().delete(ORDERS);
         city.admin().resource(again).create();
         assertNoBindingAfterCheck("before the next policy has a permit");
+
+        city.permit(new Permit.Standby(1));
+        awaitChecked(Optional::isEmpty);
+        assertNotNull(binding());
     }
 
     @Test
